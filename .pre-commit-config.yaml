@@ -21,7 +21,7 @@ repos:
         types: [python]
       - id: fast-tests
         name: fast tests
-        entry: python -m pytest -m "not slow" tests/world tests/charter tests/scenario
+        entry: python -m pytest -m "not slow" tests/rules/world tests/rules/orders tests/rules/charter tests/scenario
         language: system
         pass_filenames: false
         types: [python, yaml]

@@ -198,7 +198,7 @@ def deprecations() -> Iterator[str]:
 
 def result_files() -> Iterator[str]:
     """Yield the columns of each result table."""
-    from sim.batch.data_dictionary import OF_A_STATE, TABLES
+    from sim.experiments.batch.data_dictionary import OF_A_STATE, TABLES
 
     sections = {f"{name}.parquet": columns for name, columns in TABLES.items()}
     sections["Columns per state"] = {f"{name}_STATE": column for name, column in OF_A_STATE.items()}

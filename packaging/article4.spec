@@ -28,7 +28,10 @@ found = Analysis(
         *(at(*one) for one in TABLE["force-include"].items()),
     ],
     # Commands and the targets of `sim.gui.screens.flow.routes` are imported by name.
-    hiddenimports=["sim.cli.play", "sim.cli.replay", "sim.cli.shot", "sim.gui.screens.flow.game_screen", "sim.gui.screens.flow.main_menu"],
+    hiddenimports=[
+        "sim.cli.commands.play", "sim.cli.commands.replay", "sim.cli.commands.shot",
+        "sim.gui.screens.flow.game_screen", "sim.gui.screens.flow.main_menu",
+    ],  # fmt: skip
     excludes=[
         "numba", "scipy", "polars", "mesa", "networkx", "pandas", "matplotlib", "tkinter", "dask", "distributed", "pytest",
         "IPython", "jedi", "psutil", "hypothesis", "jsonschema", "setuptools", "pkg_resources",

@@ -1,6 +1,6 @@
 """The list of public names. Everything else in `sim` is internal, and may be renamed or removed without an alias.
 
-The Python reference is generated from this list, and `tests/test_public_names.py` compares it with every release.
+The Python reference is generated from this list, and `tests/project/test_public_names.py` compares it with every release.
 """
 
 import importlib
@@ -34,11 +34,11 @@ PUBLIC: dict[str, dict[str, str]] = {
     "sim.seats.article4_v0": {"sim.seats.article4_v0": "env raw_env split SEAT_FEATURES QUESTION_FEATURES MOVE_FEATURES"},
     "sim.seats.summits_v0": {"sim.seats.summits_v0": "env raw_env SEAT_FEATURES MOVE_FEATURES"},
     "sim.benchmark": {
-        "sim.benchmark.runner": "run_benchmark",
-        "sim.benchmark.observation": "Observation",
-        "sim.benchmark.summary": "Summary Standing",
-        "sim.benchmark.errors": "BenchmarkError",
-        "sim.benchmark.suites": "SUITES",
+        "sim.seats.benchmark.runner": "run_benchmark",
+        "sim.seats.benchmark.observation": "Observation",
+        "sim.seats.benchmark.summary": "Summary Standing",
+        "sim.seats.benchmark.errors": "BenchmarkError",
+        "sim.seats.benchmark.suites": "SUITES",
     },
     "sim.cli": {"sim.cli": "main"},
 }

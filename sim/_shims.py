@@ -4,20 +4,23 @@ from datetime import date
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from sim.batch.metadata_reader import display_names
 from sim.cli.output import line_of
+from sim.experiments.archives.archive import ArchivedBatch
+from sim.experiments.archives.verification import differing_files
+from sim.experiments.batch.metadata_reader import display_names
 from sim.game.cards.ledger import Ledger
 from sim.game.forecasting.crisis_outcomes import LIVES, SEEDS_APART, Fight, FightForecast
-from sim.orders.troop_orders import theatre_of
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab.theatre import HOLDER
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.models.bookmarks import AimEntry
 from sim.scenario.models.name_index import Names
-from sim.study.archive import ArchivedBatch
-from sim.study.verification import differing_files
-from sim.vocab.theatre import HOLDER
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
+MEMBER_STATUSES = tuple(kinds.SEAT_STATUSES[status] for status in kinds.IN)
+"""The statuses of a seat that count as membership."""
 FRAMED = 3
 """The padding per column of the framed tables that version 0.2.0 printed."""
 
@@ -32,7 +35,7 @@ class OrderEffect(NamedTuple):
 
 
 def names_in(summary: dict[str, Any], names: Names) -> dict[str, dict[str, str]]:
-    """Return the display names of a summary's states and events. Use `sim.batch.metadata_reader.display_names`."""
+    """Return the display names of a summary's states and events. Use `sim.experiments.batch.metadata_reader.display_names`."""
     known = {kind: {name: names.words(kind, name) for name in getattr(names, kind)} for kind in ("states", "events")}
     return display_names(summary, known)
 
@@ -44,7 +47,7 @@ def flat(scenario: str, overrides: list[str] | None, as_json: bool) -> str:
 
 
 def differing(packed: ArchivedBatch, again: Path) -> list[str]:
-    """Return the files whose content a rerun does not reproduce. Use `sim.study.verification.differing_files`."""
+    """Return the files whose content a rerun does not reproduce. Use `sim.experiments.archives.verification.differing_files`."""
     return differing_files(packed.card, packed.folder, again)
 
 

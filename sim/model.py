@@ -1,10 +1,9 @@
-"""The public import path of the Mesa model. The implementation is in `sim.mesa.model`."""
+"""The public import path of the Mesa model. The implementation is in `sim.agents.model`."""
 
 from typing import Any
 
-from sim.mesa.agents import Charter, Organisation, Procedure, Relation, Seat, State
-from sim.mesa.decisions import Decision
-from sim.mesa.model import (
+from sim.agents.decisions import Decision
+from sim.agents.model import (
     AllianceModel,
     Crisis,
     Event,
@@ -15,11 +14,12 @@ from sim.mesa.model import (
     Refusal,
     start_of,
 )
-from sim.mesa.news import CouncilRuling, Offer
+from sim.agents.news import CouncilRuling, Offer
+from sim.agents.states import Charter, Organisation, Procedure, Relation, Seat, State
+from sim.rules.vocab.kinds import CRISIS_KINDS, DECISION_KINDS, EVENT_KINDS, MATTERS
+from sim.rules.world.parameters import PARAMETERS
 from sim.utils.deprecation import moved_attribute
 from sim.utils.user_code import AgentError
-from sim.vocab.kinds import CRISIS_KINDS, DECISION_KINDS, EVENT_KINDS, MATTERS
-from sim.world.parameters import PARAMETERS
 
 __all__ = [
     "AgentError", "AllianceModel", "CouncilRuling", "Crisis", "Decision", "Event", "Motion", "Offer", "OpenDecision",
@@ -30,4 +30,4 @@ __all__ = [
 
 def __getattr__(name: str) -> Any:
     """Return a name that the first release had in this module, with a warning."""
-    return moved_attribute(__name__, name, "sim.mesa.model")
+    return moved_attribute(__name__, name, "sim.agents.model")

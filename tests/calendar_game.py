@@ -1,12 +1,12 @@
-"""A game of the small calendar in `summits/five.yaml`, with the readings that its tests need."""
+"""A game of the small calendar in `rules/calendars/five.yaml`, with the readings that its tests need."""
 
 from pathlib import Path
 
 from sim.game.turns.table import Table
 from sim.game.view.calendar import Calendar
-from sim.vocab import calendars
+from sim.rules.vocab import calendars
 
-FIVE = str(Path(__file__).parent / "summits" / "five.yaml")
+FIVE = str(Path(__file__).parent / "rules" / "calendars" / "five.yaml")
 FIVE_WITH_CARDS = str(Path(FIVE).with_name("five_with_cards.yaml"))
 ALLIES = ("ARD", "BOR", "DUN", "EST")
 PLEDGE, RED_LINE, RIVAL = 2.8, 1.5, 0.8

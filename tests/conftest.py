@@ -1,4 +1,4 @@
-"""Shared test settings, and the scheduling of parallel runs. The tiers and the CPU times are in `gate/`."""
+"""Shared test settings, and the scheduling of parallel runs. The tiers and the CPU times are in `project/gate/`."""
 
 import gc
 import os
@@ -11,7 +11,7 @@ from hypothesis import settings
 
 TESTS = Path(__file__).parent
 
-pytest_plugins = ["pytester", "gate.tiers", "gate.cpu_times"]
+pytest_plugins = ["pytester", "project.gate.tiers", "project.gate.cpu_times"]
 
 # Hundreds of tests start a subprocess. Without cached bytecode, each would spend a third of its time compiling the sources.
 if sys.dont_write_bytecode:
@@ -50,7 +50,7 @@ def pytest_collection(session):
     """
     worker = getattr(session.config, "workerinput", None)
     if worker is not None and session.config.args == [TESTS.name] and not session.config.option.markexpr:
-        from gate.tiers import is_left_out
+        from project.gate.tiers import is_left_out
 
         files = sorted(str(path) for path in TESTS.rglob("test_*.py") if not is_left_out(path, session.config))
         first = int(worker["workerid"].removeprefix("gw")) * len(files) // worker["workercount"]
@@ -125,10 +125,10 @@ def few_rollouts_for_stakes():
 
 def pytest_terminal_summary(terminalreporter):
     """Warn if the shipped compiled program is out of date, because new users would then have to compile it."""
-    from sim.compiler import PLAIN
+    from sim.rules.compiler import PLAIN
 
     if not PLAIN:
-        from sim.compiler.program import ASKED, SHIPPED, read_program
+        from sim.rules.compiler.program import ASKED, SHIPPED, read_program
 
         if read_program(SHIPPED) is None or read_program(SHIPPED.with_name(ASKED)) is None:
-            terminalreporter.write_line("shipped rules are stale: `python -m sim.engine.build_bitcode` rebuilds them")
+            terminalreporter.write_line("shipped rules are stale: `python -m sim.rules.engine.build_bitcode` rebuilds them")

@@ -1,7 +1,7 @@
 """Audit the texts of a run without players."""
 
-from sim.engine.run import Run
 from sim.game.review.event_contradictions import EventAudit
+from sim.rules.engine.run import Run
 
 
 def run_contradictions(checker, seed):

@@ -10,15 +10,15 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.scenario.build_law import LawRows, law_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer, empty_setting, empty_world
+from sim.rules.world.layout import WORLD, Setting, World
+from sim.rules.world.parameters import PARAMETERS, SETTING
+from sim.rules.world.rng import hash_id
+from sim.rules.world.tables.setting import TREND_NAMES
 from sim.scenario.models.charters import Charter
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer, empty_setting, empty_world
-from sim.world.layout import WORLD, Setting, World
-from sim.world.parameters import PARAMETERS, SETTING
-from sim.world.rng import hash_id
-from sim.world.tables.setting import TREND_NAMES
+from sim.scenario.tables.law import LawRows, law_of
 
 STATES = ("ARM", "AZE", "BLR", "KAZ", "KGZ", "RUS", "TJK", "UZB", "UKR", "USA")
 MEMBERS = ("ARM", "BLR", "KAZ", "KGZ", "RUS", "TJK")

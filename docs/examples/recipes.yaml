@@ -1,5 +1,5 @@
 # More recipes for docs/scenarios.md. Merge any one of them into two-rivers.yaml, the world of docs/first-scenario.md.
-# This file is not a scenario itself. tests/lint/test_diagnostic_codes.py checks and runs each recipe.
+# This file is not a scenario itself. tests/authoring/checks/test_diagnostic_codes.py checks and runs each recipe.
 
 --- # A treaty that must be renewed
 organisations:

@@ -20,7 +20,7 @@ events:
               suspension: {rule: 2/3, quorum: 2/3, by: msc}
             days: 3
       - shift: {credibility: ECOWAS, by: 0.05}
-    source: "tests/charter/clauses.yaml, ECOWAS: Mechanism of 10 December 1999, articles 8 to 10, 25 and 26"
+    source: "tests/rules/charter/clauses.yaml, ECOWAS: Mechanism of 10 December 1999, articles 8 to 10, 25 and 26"
 
   democracy-2001:
     title: "Dakar: no more soldiers in politics, on paper"
@@ -31,7 +31,7 @@ events:
       - message:
           text: >-
             No election law is changed in the last six months before a vote, and whoever takes power by force loses his chair.
-    source: "tests/charter/clauses.yaml, ECOWAS: Democracy Protocol 45; the rest is background"
+    source: "tests/rules/charter/clauses.yaml, ECOWAS: Democracy Protocol 45; the rest is background"
 
   mauritania-1999:
     title: "Nouakchott looks north"

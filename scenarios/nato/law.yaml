@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The North Atlantic Treaty. Sources: tests/charter/clauses.yaml, NATO. door.yaml changes which states may join.
+# The North Atlantic Treaty. Sources: tests/rules/charter/clauses.yaml, NATO. door.yaml changes which states may join.
 
 organisations:
 

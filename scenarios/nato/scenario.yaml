@@ -30,8 +30,8 @@ parameters:
     value: 0.3
     range: [0, 0.9]
     source: >-
-      judgement: by article 5 each does what it deems necessary (tests/charter/clauses.yaml, NATO), so that a yes is cheaper than
-      elsewhere
+      judgement: by article 5 each does what it deems necessary (tests/rules/charter/clauses.yaml, NATO), so that a yes is
+      cheaper than elsewhere
   exit_rate: {value: 0.002, source: "background: in 75 years nobody has left the treaty"}
 map:
   projection: albers

@@ -27,10 +27,10 @@ from sim.scenario.reader.text_places import TextPlace
 from sim.scenario.reader.zip_archive import is_packed
 from sim.utils.atomic_files import rewrite_file
 from sim.utils.command_lines import quote_word
-from sim.utils.po_editor import PoEditor, set_translation
-from sim.utils.po_files import Key
+from sim.utils.language.po_editor import PoEditor, set_translation
+from sim.utils.language.po_files import Key
+from sim.utils.language.translation import ENGLISH, text_folders
 from sim.utils.text_layout import decode, encode_like, with_unix_line_ends
-from sim.utils.translation import ENGLISH, text_folders
 
 HEADER = """\
 # A comment gives the place of each text. Keep the words in braces, such as {whom}, as they are.

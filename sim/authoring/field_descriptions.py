@@ -10,13 +10,13 @@ from typing import Any, get_args
 
 from pydantic import BaseModel
 
+from sim.rules.world.tables.polity import BASES, CRISES, DISPUTES, ORGANISATIONS, SEATS, STATES, UNITS
+from sim.rules.world.tables.setting import HAZARDS, TRAITS
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects import EFFECTS, EffectEntry
 from sim.scenario.models.introspection import fields_of
 from sim.scenario.models.objectives import Expression
 from sim.scenario.models.schema import Scenario
-from sim.world.tables.polity import BASES, CRISES, DISPUTES, ORGANISATIONS, SEATS, STATES, UNITS
-from sim.world.tables.setting import HAZARDS, TRAITS
 
 LAID_OUT = {
     "StateEntry": (STATES, TRAITS),

@@ -15,8 +15,8 @@ from sim.scenario.reader.document import Document
 from sim.scenario.reader.zip_archive import DEEPEST, ENDING, LARGEST, MOST
 from sim.utils.archives import add, is_litter
 from sim.utils.atomic_files import rewrite_file
-from sim.utils.font_files import FOLDER, read_fonts
 from sim.utils.input_files import note_input
+from sim.utils.language.font_files import FOLDER, read_fonts
 
 
 class PackedWorld(NamedTuple):

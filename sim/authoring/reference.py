@@ -9,6 +9,9 @@ from collections.abc import Iterator
 
 from pydantic import BaseModel
 
+from sim.authoring.checks.diagnostic_codes import ENTRIES
+from sim.authoring.checks.finding import LAYERS
+from sim.authoring.checks.map_regions import lands
 from sim.authoring.field_descriptions import models
 from sim.authoring.reference_examples import cut_examples
 from sim.authoring.reference_types import NAMED_TYPES, describe_type, heading_of, link_to, quote_all
@@ -16,9 +19,7 @@ from sim.authoring.schema_definitions import build_definitions
 from sim.authoring.schema_deprecations import COORDINATES
 from sim.authoring.schema_values import VOTING_RULES, list_functions
 from sim.authoring.shared_definitions import Schema
-from sim.lint.diagnostic_codes import ENTRIES
-from sim.lint.finding import LAYERS
-from sim.lint.map_regions import lands
+from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, NAMED_VALUES
 from sim.scenario.bytecode.expression_quantifiers import OVER
 from sim.scenario.models.effects import EFFECTS, EffectBody
@@ -28,7 +29,6 @@ from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.models.short_text import MaxLength
 from sim.scenario.models.triggers import narrowed_by
 from sim.scenario.reader.renamed_keys import KINDS, ROOT
-from sim.vocab.hooks import HOOKS
 
 SELF_EVIDENT = ("the state", "the organisation", "the event", "the unit", "the base")
 """Descriptions that only repeat the key's name."""

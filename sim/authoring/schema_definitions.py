@@ -11,6 +11,7 @@ from pydantic import BaseModel, TypeAdapter
 from sim.authoring.field_descriptions import SORTS, meaning_of, models
 from sim.authoring.schema_values import FRACTION, completed_types
 from sim.authoring.shared_definitions import Schema, alternatives, map_children, name_in, refer, with_alternatives
+from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.merging.groups import STATE_LISTS
 from sim.scenario.models.common import Identifier, Quantity, Series, Text
 from sim.scenario.models.crises import CrisisEffect
@@ -22,7 +23,6 @@ from sim.scenario.models.triggers import HookName
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.validation.check_lands import PAIR_RANGES, STATE_RANGES
-from sim.world.parameters import PARAMETERS
 
 STRING = {"type": "string"}
 EFFECT_LISTS = ("Effect", "EffectWithoutChoice")

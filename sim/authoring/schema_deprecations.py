@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 
 from sim.authoring.shared_definitions import Schema, alternatives, with_alternatives
+from sim.rules.world.params.retired import NO_EFFECT
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.objectives import DIFFICULTIES
 from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.renamed_keys import KINDS, ROOT
-from sim.world.params.retired import NO_EFFECT
 
 COORDINATES = ("longitude", "latitude")
 """The former keys that together became `at`, in its order."""

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from sim.authoring.shared_definitions import Schema
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH, OPCODES
+from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, QUANTIFIERS, WORDS, signature
 from sim.scenario.bytecode.expression_steps import type_name
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.charters import NAMED_RULES
 from sim.scenario.reader.discovery import shipped
-from sim.script.opcodes import A_NUMBER, A_TRUTH, OPCODES
-from sim.vocab.hooks import HOOKS
 
 VOTING_RULES = {
     "consensus": "somebody votes yes and nobody no; abstentions do not block",

@@ -1,4 +1,4 @@
-"""The command table. Each command is the function `command` in `sim.cli.NAME`, imported only when it is called.
+"""The command table. Each command is the function `command` in `sim.cli.commands.NAME`, imported only when it is called.
 
 Imports are lazy because `--help` and usage errors must be instant, while numba, polars and pydantic take a second to load.
 """
@@ -36,54 +36,57 @@ class CommandEntry(NamedTuple):
 SHOW = CommandEntry("show", "", "Print rules, voting power, a merged scenario or the schema.")
 """It has no module of its own, only `TOPICS`."""
 TOPICS = (
-    CommandEntry("show rules", "rules", "An organisation's law, the CSTO's articles, or the parameters."),
-    CommandEntry("show power", "power", "Each member's voting power under its council's rules."),
-    CommandEntry("show scenario", "resolve", "A scenario merged with its parents, or the origin of a value."),
-    CommandEntry("show description", "describe", "A scenario described for a paper, following the ODD protocol."),
-    CommandEntry("show schema", "schema", "The JSON Schema of scenario files, for editors."),
+    CommandEntry("show rules", "commands.rules", "An organisation's law, the CSTO's articles, or the parameters."),
+    CommandEntry("show power", "commands.power", "Each member's voting power under its council's rules."),
+    CommandEntry("show scenario", "commands.resolve", "A scenario merged with its parents, or the origin of a value."),
+    CommandEntry("show description", "commands.describe", "A scenario described for a paper, following the ODD protocol."),
+    CommandEntry("show schema", "commands.schema", "The JSON Schema of scenario files, for editors."),
 )
 GROUPS: dict[str, tuple[CommandEntry, ...]] = {
     "Play": (
-        CommandEntry("play", "play", "Play, watch or replay a scenario in a window."),
-        CommandEntry("watch", "window.watch", "Watch an alliance decide, crisis by crisis, in a window."),
-        CommandEntry("scenarios", "scenarios", "List the shipped and installed scenarios."),
-        CommandEntry("article", "article", "Write a saved game or a run as an encyclopedia article."),
-        CommandEntry("replay", "replay", "Replay a saved game and verify that it reaches the saved state."),
-        CommandEntry("seat", "programs.seat", "Let a program or a language model play, over JSON lines or MCP."),
+        CommandEntry("play", "commands.play", "Play, watch or replay a scenario in a window."),
+        CommandEntry("watch", "commands.watch", "Watch an alliance decide, crisis by crisis, in a window."),
+        CommandEntry("scenarios", "commands.scenarios", "List the shipped and installed scenarios."),
+        CommandEntry("article", "commands.article", "Write a saved game or a run as an encyclopedia article."),
+        CommandEntry("replay", "commands.replay", "Replay a saved game and verify that it reaches the saved state."),
+        CommandEntry("seat", "commands.seat", "Let a program or a language model play, over JSON lines or MCP."),
     ),
     "Simulate": (
-        CommandEntry("run", "run", "Run one simulation and print its chronicle."),
-        CommandEntry("batch", "batch", "Run many simulations and summarise them."),
-        CommandEntry("compare", "compare", "Run scenarios with the same seeds: what differs, and why."),
-        CommandEntry("explain", "explain", "Explain a council's decision, or why an event did not happen."),
-        CommandEntry("report", "report", "Write an HTML report of results, with charts and tables."),
+        CommandEntry("run", "commands.run", "Run one simulation and print its chronicle."),
+        CommandEntry("batch", "commands.batch", "Run many simulations and summarise them."),
+        CommandEntry("compare", "commands.compare", "Run scenarios with the same seeds: what differs, and why."),
+        CommandEntry("explain", "commands.explain", "Explain a council's decision, or why an event did not happen."),
+        CommandEntry("report", "commands.report", "Write an HTML report of results, with charts and tables."),
     ),
     "Write": (
-        CommandEntry("new", "new", "Create a scenario: an example, a variant, or one from tables."),
-        CommandEntry("check", "check", "Find a scenario's errors, or test its expectations."),
+        CommandEntry("new", "commands.new", "Create a scenario: an example, a variant, or one from tables."),
+        CommandEntry("check", "commands.check", "Find a scenario's errors, or test its expectations."),
         SHOW,
-        CommandEntry("pack", "pack", "Pack a scenario, or results for replication, into one file."),
-        CommandEntry("translate", "authoring.translate", "Write or update the catalogue that translates a scenario."),
-        CommandEntry("upgrade", "upgrade", "Rewrite scenario files in the current format."),
-        CommandEntry("shot", "shot", "Render a game screen as an image or as text, without a window."),
-        CommandEntry("reference", "reference", "Measure the chances on which living history is conditioned."),
+        CommandEntry("pack", "commands.pack", "Pack a scenario, or results for replication, into one file."),
+        CommandEntry("translate", "commands.translate", "Write or update the catalogue that translates a scenario."),
+        CommandEntry("upgrade", "commands.upgrade", "Rewrite scenario files in the current format."),
+        CommandEntry("shot", "commands.shot", "Render a game screen as an image or as text, without a window."),
+        CommandEntry("reference", "commands.reference", "Measure the chances on which living history is conditioned."),
     ),
     "Research": (
-        CommandEntry("sweep", "sweep", "Vary parameters and report which ones affect the outcomes."),
-        CommandEntry("hindcast", "hindcast", "Forecast past crises from the day before, and score the model."),
-        CommandEntry("forecast", "forecast", "Give dated probabilities for the years after the record."),
-        CommandEntry("calibrate", "calibrate", "Fit the decision weights to the historical record."),
-        CommandEntry("unpack", "unpack", "Extract a replication archive, and optionally verify it."),
-        CommandEntry("merge", "merge", "Merge the partitions of a batch that was run as an array job."),
-        CommandEntry("bench", "programs.bench", "Score a game-playing program on a fixed suite of games."),
+        CommandEntry("sweep", "commands.sweep", "Vary parameters and report which ones affect the outcomes."),
+        CommandEntry("hindcast", "commands.hindcast", "Forecast past crises from the day before, and score the model."),
+        CommandEntry("forecast", "commands.forecast", "Give dated probabilities for the years after the record."),
+        CommandEntry("calibrate", "commands.calibrate", "Fit the decision weights to the historical record."),
+        CommandEntry("unpack", "commands.unpack", "Extract a replication archive, and optionally verify it."),
+        CommandEntry("merge", "commands.merge", "Merge the partitions of a batch that was run as an array job."),
+        CommandEntry("bench", "commands.bench", "Score a game-playing program on a fixed suite of games."),
     ),
 }
 """The commands of `--help` by heading, the main ones first."""
 ALIASES = (
-    CommandEntry("why-not", "why_not", "An older name of `article4 explain --conditions`."),
-    CommandEntry("test", "test", "An older name of `article4 check --expect`."),
-    CommandEntry("pack-world", "pack_world", "An older name of `article4 pack`."),
-    *(CommandEntry(topic.module, topic.module, f"An older name of `article4 {topic.name}`.") for topic in TOPICS),
+    CommandEntry("why-not", "commands.why_not", "An older name of `article4 explain --conditions`."),
+    CommandEntry("test", "commands.test", "An older name of `article4 check --expect`."),
+    CommandEntry("pack-world", "commands.pack_world", "An older name of `article4 pack`."),
+    *(
+        CommandEntry(topic.module.rpartition(".")[2], topic.module, f"An older name of `article4 {topic.name}`.")
+        for topic in TOPICS
+    ),
 )
 """Released names, which work as before but are not listed."""
 LISTED = tuple(entry for group in GROUPS.values() for one in group for entry in (TOPICS if one is SHOW else (one,)))

@@ -9,20 +9,20 @@ from typing import TYPE_CHECKING, Any
 
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn
 
-from sim.batch.earlier_results import moved_notice
-from sim.batch.folder import Folder
-from sim.batch.render import blocks, comparison_blocks, headline, measures_of
-from sim.batch.request import sampled_inputs
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
 from sim.cli.output import TableOutput, console, print_notice, show_progress, write_json
-from sim.engine.compiling import NOTICE
-from sim.experiments.display import Display
-from sim.presentation.tables import Block
+from sim.experiments.batch.earlier_results import moved_notice
+from sim.experiments.batch.folder import Folder
+from sim.experiments.batch.render import blocks, comparison_blocks, headline, measures_of
+from sim.experiments.batch.request import sampled_inputs
+from sim.experiments.drivers.display import Display
+from sim.experiments.formatting.tables import Block
+from sim.rules.engine.compiling import NOTICE
 from sim.utils.command_lines import quote_word
 
 if TYPE_CHECKING:
-    from sim.experiments.comparisons import ComparisonResult
+    from sim.experiments.drivers.comparisons import ComparisonResult
 
 PHASES = {
     "compiling": NOTICE,
@@ -103,7 +103,7 @@ class Screen(Display):
         source: str = "",
     ) -> None:
         """Write the page, and print the summaries as JSON, as full tables, or as their answer. `source` names a lone scenario."""
-        from sim.cli.batches.answers import print_batch, print_comparison, write_page
+        from sim.cli.batch_answers import print_batch, print_comparison, write_page
 
         as_json, tables = how
         for summary in summaries:

@@ -13,7 +13,7 @@ from typing import Any
 import typer
 
 from sim.cli.output import print_notice
-from sim.experiments.options import OptionError
+from sim.experiments.drivers.options import OptionError
 from sim.utils.exit_codes import INTERRUPTED
 from sim.utils.input_warnings import showing_input_warnings, warn_about_input
 
@@ -65,9 +65,9 @@ def _warn_of_namesake(name: str) -> None:
 
 def report_failure(error: Exception) -> int | None:
     """Report an expected failure and return its exit code; return None for an unexpected one."""
-    from sim.batch.errors import BatchError, Interrupted
-    from sim.history.recorded_decisions import RecordError
+    from sim.experiments.batch.errors import BatchError, Interrupted
     from sim.scenario.errors import ScenarioError
+    from sim.scenario.record.recorded_decisions import RecordError
     from sim.utils.user_code import AgentError, UserCodeError
 
     if isinstance(error, ScenarioError) or (isinstance(error, RecordError) and error.faults):

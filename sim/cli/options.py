@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.output import print_notice, show_progress
-from sim.experiments.options import recorded_until, uncertainty
+from sim.experiments.drivers.options import recorded_until, uncertainty
 from sim.utils.gc_control import gc_paused
 
 if TYPE_CHECKING:
-    from sim.engine.run import Run
+    from sim.rules.engine.run import Run
     from sim.scenario.build import Start
 
 
@@ -74,14 +74,14 @@ def pinned(start: "Start", scenario: str, since: str | None, as_recorded: bool, 
     """Return the initial state or, with `--from`, the state on that date after following the historical record."""
     if (day := recorded_until(since, as_recorded)) is None:
         return start
-    from sim.experiments.batches import follow_record
+    from sim.experiments.drivers.batches import follow_record
 
     return follow_record(start, scenario, day, record)
 
 
 def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
     """Return the initial state with the agents of `--agents`, if there are any."""
-    from sim.experiments.agents import with_agents
+    from sim.experiments.drivers.agents import with_agents
 
     return with_agents(start, agents)[0]
 
@@ -90,7 +90,7 @@ def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
 def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
     """Return a scenario's initial state, printing its warnings unless quiet."""
     preload_rules()
-    from sim.history.late_start import at_start
+    from sim.scenario.record.late_start import at_start
     from sim.scenario.start_cache import start_for_runs
 
     return at_start(start_for_runs(scenario, overrides or (), crises.value, uncertainty(uncertain), quiet))
@@ -98,10 +98,10 @@ def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncert
 
 def preload_rules() -> None:
     """Load the compiled model in a thread. At a first start, that takes as long as the imports and the scenario together."""
-    from sim.compiler.decorators import PLAIN, USUAL
+    from sim.rules.compiler.decorators import PLAIN, USUAL
 
     if not (PLAIN or USUAL):
-        from sim.compiler.program import load_linked_program
+        from sim.rules.compiler.program import load_linked_program
 
         Thread(target=load_linked_program, name="preload").start()
 
@@ -109,7 +109,7 @@ def preload_rules() -> None:
 def first_day(start: "Start", seed: int, quiet: bool) -> "Run":
     """Return a run on its first day, recompiling the model with a notice if it was edited."""
     compile_first(quiet, whole=False)
-    from sim.engine.run import Run
+    from sim.rules.engine.run import Run
 
     return Run(start, seed)
 
@@ -118,7 +118,7 @@ def compile_first(quiet: bool, whole: bool = True) -> None:
     """Recompile the model if it was edited, showing progress. Functions are compiled separately if only a few runs will
     follow.
     """
-    from sim.engine.compiling import NOTICE, PLAIN_HINT, compile_pieces, compile_rules, has_pieces, is_compiled
+    from sim.rules.engine.compiling import NOTICE, PLAIN_HINT, compile_pieces, compile_rules, has_pieces, is_compiled
 
     if is_compiled() if whole else has_pieces():
         return

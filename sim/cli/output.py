@@ -19,7 +19,7 @@ from sim.utils.escaping import as_json, for_terminal, single_line
 if TYPE_CHECKING:
     from rich.console import Console
 
-    from sim.presentation.tables import Block
+    from sim.experiments.formatting.tables import Block
 
 WIDE = 160
 """Line width in characters when there is no terminal."""
@@ -135,7 +135,7 @@ class TableOutput:
     ) -> None:
         """Print a table between its title and its note. `right` holds the indices of the numeric columns."""
         from sim.cli.layout.tables import table_lines
-        from sim.presentation.tables import Block
+        from sim.experiments.formatting.tables import Block
 
         if title:
             self.line(title, "bold")

@@ -1,1 +1,1 @@
-"""Batches, comparisons and sweeps from request to result folder. The command line and `sim.lab` both call this package."""
+"""Many runs at once: batches, comparisons, sweeps, hindcasts, forecasts and calibration, with their result files and pages."""

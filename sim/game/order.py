@@ -1,6 +1,6 @@
-"""Deprecated alias of `sim.orders.order`."""
+"""Deprecated alias of `sim.rules.orders.order`."""
 
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 from sim.utils.deprecation import warn_deprecated
 
 __all__ = ["Order"]

@@ -25,21 +25,21 @@ from sim.game.diplomacy.bargains import Bargaining
 from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
 from sim.game.diplomacy.levers import Lever, Mover, levers, movers
 from sim.game.diplomacy.motion_view import MotionReading
-from sim.orders.dispatch import OpenDecision
-from sim.orders.meter_readings import Meters
-from sim.orders.order import Order
-from sim.orders.prices import price_of_reward
-from sim.orders.troop_orders import theatre_of
-from sim.report.events import ChronicleEvent
-from sim.report.motions import describe_motion
-from sim.report.narrator import Narrator
-from sim.report.ruling_view import RulingView, decided
-from sim.report.script import is_off_map
-from sim.report.theatres import TheatreView, dated_place_names, place_names, seen_theatre, unnamed_places
+from sim.narration.events import ChronicleEvent
+from sim.narration.motions import describe_motion
+from sim.narration.narrator import Narrator
+from sim.narration.ruling_view import RulingView, decided
+from sim.narration.script import is_off_map
+from sim.narration.theatres import TheatreView, dated_place_names, place_names, seen_theatre, unnamed_places
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.meter_readings import Meters
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import price_of_reward
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import calendars, kinds
+from sim.rules.world.layout import World
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
-from sim.vocab import calendars, kinds
-from sim.world.layout import World
 
 
 class GameReadings(Bargaining, GameRecord):
@@ -150,7 +150,7 @@ class GameReadings(Bargaining, GameRecord):
         return self.space.digest()
 
     def meters(self, state: str) -> Meters:
-        """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.living.meters`)."""
+        """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.rules.living_history.meters`)."""
         state = self.names.state_id(state)
         saved = self._saved_standing(state)
         return (saved and saved.meters) or self.measure_meters(state)

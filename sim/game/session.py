@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from typing import Any, NamedTuple
 
-from sim.engine.day import AT_AN_ERROR, TO_BE_ANSWERED, TO_BE_DRAINED, simulate_until
 from sim.game.ai.planner import Computer
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.cards.cabinet import Cabinet
@@ -22,12 +21,13 @@ from sim.game.diplomacy.motion_view import Aims
 from sim.game.forecasting.crisis_outcomes import FightForecast
 from sim.game.forecasting.service import Foresight
 from sim.game.readings import GameReadings
-from sim.orders.card_actions import Act
-from sim.orders.order import Order as Order
-from sim.report.events import ChronicleEvent
-from sim.report.ruling_view import RulingView
-from sim.vocab import kinds
-from sim.world.layout import World
+from sim.narration.events import ChronicleEvent
+from sim.narration.ruling_view import RulingView
+from sim.rules.engine.day import AT_AN_ERROR, TO_BE_ANSWERED, TO_BE_DRAINED, simulate_until
+from sim.rules.orders.card_actions import Act
+from sim.rules.orders.order import Order as Order
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import World
 
 AT_THE_DAY, AN_ANSWER, AN_EVENT, THE_END, A_FAULT = "day", "answer", "event", "end", "fault"
 """Why `advance` stopped: the day was reached, a player must decide, a requested event occurred, the game ended, or it failed."""

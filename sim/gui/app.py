@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 
-from sim.batch.errors import BatchError
+from sim.experiments.batch.errors import BatchError
 
 REMEDY = (
     "article4 needs pygame-ce, and the older pygame has taken its place: pip uninstall pygame pygame-ce; pip install pygame-ce"
@@ -57,9 +57,9 @@ from sim.gui.screen_stack import Screen as Screen  # noqa: E402
 from sim.gui.screen_stack import ScreenStack, game_of  # noqa: E402
 from sim.gui.settings import Settings, load_settings, save_settings  # noqa: E402
 from sim.gui.sound import Sounds  # noqa: E402
-from sim.utils.alphabet import ALPHABET  # noqa: E402
+from sim.utils.language.alphabet import ALPHABET  # noqa: E402
+from sim.utils.language.translation import text_folders  # noqa: E402
 from sim.utils.stop_signals import handle_stop_signals  # noqa: E402
-from sim.utils.translation import text_folders  # noqa: E402
 
 ErrorReport = Callable[["App", Recovery], Screen]
 """Creates the screen that reports an unexpected error."""

@@ -7,7 +7,7 @@ from sim.game.article.page import Page
 from sim.game.article.timeline import Timeline
 from sim.gui.article_map import article_map
 from sim.utils.atomic_files import rewrite_file
-from sim.utils.translation import ENGLISH, languages, names_in
+from sim.utils.language.translation import ENGLISH, languages, names_in
 
 
 def article_page(timeline: Timeline, language: str = "en") -> str:

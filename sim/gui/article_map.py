@@ -14,7 +14,7 @@ from sim.gui.map.blocs import united_in
 from sim.gui.map.framing import gathered, homeland, suits_a_cone
 from sim.gui.map.projections import Albers, Domain, NaturalEarth, Projection, nearest_turn
 from sim.gui.map.territory import Territory
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 WIDTH, HEIGHT = 800, 520
 MARGIN = 1.14

@@ -8,27 +8,27 @@ from pathlib import Path
 
 from babel.messages.catalog import Catalog
 
-from sim.charter.articles import ARTICLES
 from sim.game.article import words
 from sim.game.core.players import GOVERNORS
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
-from sim.report.claims import MERITS
-from sim.report.names import display_name
-from sim.report.sentences import list_event_messages
-from sim.report.templates import CONTEXT, list_template_messages
+from sim.narration.claims import MERITS
+from sim.narration.names import display_name
+from sim.narration.sentences import list_event_messages
+from sim.narration.templates import CONTEXT, list_template_messages
+from sim.rules.charter.articles import ARTICLES
+from sim.rules.vocab import kinds, theatre
+from sim.rules.vocab.motives import VOTE_MOTIVES
+from sim.rules.world.parameters import PARAMETERS
+from sim.rules.world.tables.polity import ORGANISATIONS, SEATS, STATES
+from sim.rules.world.tables.quantities import FROM_DATES, REGISTER
 from sim.scenario.models.effects import deals, diplomacy, organisations, world
 from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.asset_paths import asset
 from sim.utils.atomic_files import rewrite_file
-from sim.utils.messages import message_id
+from sim.utils.language.messages import message_id
+from sim.utils.language.po_editor import PoEditor, PoError
+from sim.utils.language.translation import NAME_CONTEXTS, read_catalogue, text_folders
 from sim.utils.module_files import modules_in
-from sim.utils.po_editor import PoEditor, PoError
-from sim.utils.translation import NAME_CONTEXTS, read_catalogue, text_folders
-from sim.vocab import kinds, theatre
-from sim.vocab.motives import VOTE_MOTIVES
-from sim.world.parameters import PARAMETERS
-from sim.world.tables.polity import ORGANISATIONS, SEATS, STATES
-from sim.world.tables.quantities import FROM_DATES, REGISTER
 
 Entry = tuple[str, str | tuple[str, str]]
 """A context with a message id, or with the singular and plural ids."""

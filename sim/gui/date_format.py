@@ -5,9 +5,9 @@ from datetime import date
 from functools import lru_cache
 
 from sim.gui.i18n import chosen, translate_term
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
 from sim.utils.dates import format_date
-from sim.utils.messages import Message
+from sim.utils.language.messages import Message
 
 LAYOUTS = {
     "d MMM": Message("{d} {MMM}", context="date"),

@@ -16,16 +16,16 @@ from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.place_names import localised_name, translated
-from sim.orders.order import Order
-from sim.orders.prices import free_influence, free_money
-from sim.presentation.flags import flag_code
-from sim.report.events import ChronicleEvent
+from sim.narration.events import ChronicleEvent
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import free_influence, free_money
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.start_dates import day_of_beginning
+from sim.utils.countries.flags import flag_code
 
 if TYPE_CHECKING:
     from sim.gui.app import App
-    from sim.orders.dispatch import OpenDecision
+    from sim.rules.orders.dispatch import OpenDecision
 
 T = TypeVar("T")
 

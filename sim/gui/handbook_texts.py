@@ -5,7 +5,7 @@ from functools import cache
 
 import yaml
 
-from sim.charter.articles import Article, text_of
+from sim.rules.charter.articles import Article, text_of
 from sim.utils.asset_paths import asset
 from sim.utils.fast_yaml import LOADER
 

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 
 from sim.gui.i18n import translate
-from sim.report.events import ChronicleEvent
+from sim.narration.events import ChronicleEvent
+from sim.rules.vocab import kinds
+from sim.rules.vocab.events import EVENTS
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
-from sim.vocab.events import EVENTS
 
 HAPPENED, CHOSEN, OPENED = (EVENTS[kind].name for kind in (kinds.E_HAPPENED, kinds.E_CHOSEN, kinds.E_CRISIS_OPENED))
 TOLD_ELSEWHERE = frozenset({"message", "choice", "exercise", "poll"})

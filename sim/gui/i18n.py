@@ -1,17 +1,17 @@
-"""The window's short forms of `sim.utils.translation`, in the selected language.
+"""The window's short forms of `sim.utils.language.translation`, in the selected language.
 
 `translate("Call the vote")` returns the text in that language, and `translate_plural("{n} year", "{n} years", 3)` selects the
-plural form. Lower layers return a `sim.utils.messages.Message`, which `translate_term` translates by its template.
+plural form. Lower layers return a `sim.utils.language.messages.Message`, which `translate_term` translates by its template.
 
 `python -m sim.gui.i18n` updates the catalogues from the code and lists the untranslated messages.
 """
 
 from babel import Locale, UnknownLocaleError
 
-from sim.orders.citations import citation
-from sim.report.names import sentence_case
-from sim.utils import translation
-from sim.utils.alphabet import ALPHABET
+from sim.narration.names import sentence_case
+from sim.rules.orders.citations import citation
+from sim.utils.language import translation
+from sim.utils.language.alphabet import ALPHABET
 
 chosen = {"language": "en", "scenario": ""}
 

@@ -6,12 +6,12 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 
 from sim.gui.kit.portrait_drawing import USUAL_AGE, portrait_asset
-from sim.report.invented_names import Name
+from sim.narration.invented_names import Name
+from sim.rules.vocab import history
+from sim.rules.world.layout import World
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.schema import Scenario
-from sim.utils.grammar import Person
-from sim.vocab import history
-from sim.world.layout import World
+from sim.utils.language.grammar import Person
 
 
 class Incumbent(NamedTuple):

@@ -7,6 +7,7 @@ import threading
 import traceback
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from sim.authoring.checks.check import report
 from sim.game.storage.replay_after_edit import Relived, replay_in_current_scenario
 from sim.gui.i18n import translate, translate_plural
 from sim.gui.kit.boxes import Box
@@ -15,7 +16,6 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.screen import PlayScreen
-from sim.lint.check import report
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.reader.discovery import find
 from sim.scenario.watched_files import WatchedFiles

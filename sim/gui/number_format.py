@@ -1,7 +1,7 @@
 """Format numbers in the interface language, using Babel's Unicode CLDR data."""
 
 from sim.gui.i18n import chosen
-from sim.utils import translation
+from sim.utils.language import translation
 
 
 def format_number(value: float, decimals: int = 0) -> str:

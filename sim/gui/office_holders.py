@@ -2,7 +2,7 @@
 
 from sim.game.session import Game
 from sim.gui.i18n import chosen
-from sim.report.invented_names import spell
+from sim.narration.invented_names import spell
 
 
 def leader_text(game: Game, state: str) -> str:

@@ -8,8 +8,8 @@ from sim.gui.i18n import chosen
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.utils.alphabet import ALPHABET
-from sim.utils.translation import names_in
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.translation import names_in
 
 
 def translate_place(name: str) -> str:

@@ -31,7 +31,7 @@ from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in,
 from sim.gui.screenshot_subjects import DIALOGS, PANELS, open_place
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
-from sim.utils.translation import require_language
+from sim.utils.language.translation import require_language
 
 PATIENCE = 900.0
 """Timeout in seconds for a forecast, generous enough for a busy machine."""

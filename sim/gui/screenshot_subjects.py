@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from sim.charter.articles import ARTICLES
 from sim.game.turns.schedule import turn_of
 from sim.game.watch.episodes import has_stands
 from sim.gui.game_reader import GameQueries
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.rules.charter.articles import ARTICLES
 
 PANELS = {
     **{name: name for name in ("state", "crisis", "force", "organisation", "votes", "handbook", "tree", "charts")},

@@ -19,8 +19,8 @@ from sim.utils.atomic_files import copy_atomically, rewrite_file
 from sim.utils.escaping import for_terminal
 from sim.utils.file_locks import file_build_lock
 from sim.utils.input_warnings import warn_about_input
+from sim.utils.language.translation import languages
 from sim.utils.text_layout import decode
-from sim.utils.translation import languages
 from sim.utils.user_folder import user_folder
 
 FILE = "settings.json"

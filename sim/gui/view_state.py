@@ -8,7 +8,7 @@ from sim.game.turns.schedule import Schedule
 from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate
 from sim.gui.view_saving import SavingState
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -5,19 +5,19 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH, END, HOME_METER, THREAT_METER, TRUST_METER
+from sim.rules.script.readings import readings_now, value_now
+from sim.rules.vocab.readings import FIRST, NOT_YET
+from sim.rules.world.buffer import empty_setting
+from sim.rules.world.layout import Setting, World
+from sim.rules.world.parameters import SETTING
+from sim.rules.world.tables.quantities import rows_of
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.encoder import Instruction, Lookup
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.start import Start
-from sim.script.opcodes import A_NUMBER, A_TRUTH, END, HOME_METER, THREAT_METER, TRUST_METER
-from sim.script.readings import readings_now, value_now
-from sim.vocab.readings import FIRST, NOT_YET
-from sim.world.buffer import empty_setting
-from sim.world.layout import Setting, World
-from sim.world.parameters import SETTING
-from sim.world.tables.quantities import rows_of
 
 METERS = (THREAT_METER, HOME_METER, TRUST_METER)
 

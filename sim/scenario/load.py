@@ -53,9 +53,9 @@ from sim.scenario.validation.error_grouping import group_diagnostics
 from sim.scenario.validation.misread_values import find_misread_values
 from sim.scenario.validation.risks import is_kept_current
 from sim.scenario.watched_files import WatchedFiles
-from sim.utils.alphabet import ALPHABET
 from sim.utils.gc_control import gc_paused
 from sim.utils.input_files import note_input
+from sim.utils.language.alphabet import ALPHABET
 from sim.utils.plain_data import Adapter
 
 
@@ -350,7 +350,7 @@ def _published_land(written: MergedSource, layers: tuple[Layer, ...]) -> list[Di
     for layer in reversed(layers):
         newer.update(drawn if isinstance(drawn := layer.written.value(BORDERS), dict) else ())
         if PUBLISHED_MAP in layer.written.origins and isinstance(written.value(BORDERS), dict):
-            from sim.scenario.published_map import apply_published_map  # deferred: imports NumPy and Shapely
+            from sim.scenario.geography.published_map import apply_published_map  # deferred: imports NumPy and Shapely
 
             return apply_published_map(written, layer.written.origins[PUBLISHED_MAP][0], newer)
         if any(cut.path in (BORDERS, BORDERS[:1]) for cut in layer.cuts):

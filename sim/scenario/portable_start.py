@@ -9,11 +9,11 @@ from typing import Any
 
 import numpy as np
 
+from sim.rules.world.buffer import BufferLayout, StateBuffer, laid, over, plan, read_only
+from sim.rules.world.layout import Setting
+from sim.rules.world.parameters import SETTING
 from sim.scenario.models.name_index import Names
 from sim.scenario.start import AgentSource, Start
-from sim.world.buffer import BufferLayout, StateBuffer, laid, over, plan, read_only
-from sim.world.layout import Setting
-from sim.world.parameters import SETTING
 
 
 @dataclass(frozen=True, eq=False)

@@ -3,15 +3,15 @@
 import re
 from collections.abc import Iterator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import history
+from sim.rules.world.layout import Setting
 from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.history_entries import RecordedChangeEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import risk_of
-from sim.script import opcodes
-from sim.vocab import history
-from sim.world.layout import Setting
 
 WORD = re.compile(r"[\w-]+")
 

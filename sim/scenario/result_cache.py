@@ -26,11 +26,11 @@ from sim.utils.asset_paths import asset_folder
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
 from sim.utils.deprecation import warn_deprecated
 from sim.utils.file_digests import digest_of_content
-from sim.utils.font_files import MAX_BYTES
 from sim.utils.input_files import note_input
 from sim.utils.input_warnings import recording_warnings, warn_about_input
+from sim.utils.language.font_files import MAX_BYTES
+from sim.utils.language.translation import text_folders
 from sim.utils.plain_data import Adapter, from_plain_data, to_plain_data
-from sim.utils.translation import text_folders
 
 Result = TypeVar("Result")
 
@@ -40,8 +40,11 @@ ON_DISK, IN_MEMORY = 40, 6
 WRITES_PER_PROCESS = 8
 """A process that derives more results, such as a sweep, would only push the useful ones off the disk."""
 PACKAGE = Path(__file__).parents[1]
-UNUSED_FOLDERS = ("__pycache__", "_shipped", "gui", "game", "seats", "benchmark", "authoring", "study")
-"""No result depends on these parts of the package: the layers above `sim.lint` do not take part in checking a scenario."""
+UNUSED_FOLDERS = (
+    "__pycache__", "_shipped", "gui", "game", "seats", "table_import",
+    "archives", "comparison", "description", "forecast", "pages", "sweep",
+)  # fmt: skip
+"""No result depends on these parts of the package, because they do not take part in checking a scenario."""
 PICTURE_FOLDERS = ("flags", "icons", "pictures", "portraits", "recipe", "scenes")
 """The assets of which only the names matter."""
 Stamp = tuple[str, int, int, int]

@@ -5,14 +5,14 @@ from typing import Any, Protocol
 
 import numpy as np
 
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 
 class AgentSource(Protocol):
-    """The user's own agents for some or all states; implemented by `sim.mesa.lineup.Lineup`."""
+    """The user's own agents for some or all states; implemented by `sim.agents.lineup.Lineup`."""
 
     @property
     def label(self) -> str:
@@ -25,7 +25,7 @@ class AgentSource(Protocol):
         ...
 
     def attach(self, run: Any) -> Any:
-        """Create new agents for a `sim.engine.run.Run`, and return its `Driver`."""
+        """Create new agents for a `sim.rules.engine.run.Run`, and return its `Driver`."""
         ...
 
 

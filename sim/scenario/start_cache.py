@@ -6,15 +6,15 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.rules.world.buffer import empty_setting, empty_world
+from sim.rules.world.layout import WORLD
+from sim.rules.world.parameters import SETTING
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import find
 from sim.scenario.result_cache import cached_result
 from sim.scenario.start import Start
 from sim.utils.input_warnings import warn_about_input
-from sim.world.buffer import empty_setting, empty_world
-from sim.world.layout import WORLD
-from sim.world.parameters import SETTING
 
 
 class StoredStart(NamedTuple):

@@ -2,16 +2,16 @@
 
 import numpy as np
 
+from sim.rules.vocab import kinds
+from sim.rules.world.law import CLAUSE, CLAUSES, charter_clause
+from sim.rules.world.layout import World
+from sim.rules.world.tables.polity import PROCEDURES
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
-from sim.world.law import CLAUSE, CLAUSES, charter_clause
-from sim.world.layout import World
-from sim.world.tables.polity import PROCEDURES
 
 
 class VotingLaw:
-    """A copy of the clauses that `sim.judgement.terms.can_block` reads. A chronicle is written without the run's world."""
+    """A copy of the clauses that `sim.rules.judgement.terms.can_block` reads. A chronicle is written without the run's world."""
 
     def __init__(self, scenario: Scenario, names: Names, world: World | None = None) -> None:
         """Begin on the scenario's first day, or with the tables `world` of a later one."""
@@ -19,7 +19,7 @@ class VotingLaw:
         self._leading = [names.state(entry.leading) if entry.leading else -1 for entry in entries]
         self._vetoes = None if world is None else world.seats["vetoes"]
         if world is None:
-            from sim.scenario.build_law import law_of  # deferred: a cached scenario runs without the builder
+            from sim.scenario.tables.law import law_of  # deferred: a cached scenario runs without the builder
 
             laws = [law_of(entry.charter, names) for entry in entries]
             self._procedures = np.stack([rows.procedures for rows in laws])

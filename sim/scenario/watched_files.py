@@ -12,7 +12,7 @@ from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import catalogue_files
 from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, can_be_a_name, find, find_parent, path_named
 from sim.scenario.reader.installed import installed_paths
-from sim.utils.font_files import font_paths
+from sim.utils.language.font_files import font_paths
 
 Stamp = tuple[int, int, int] | None
 

@@ -9,8 +9,8 @@ from sim.game.turns.descriptions import goal_facts, state_name
 from sim.game.turns.questions import Description
 from sim.game.view.calendar import Calendar
 from sim.game.view.situation import Situation, describe_story, localise
-from sim.utils.messages import Message, translatable
-from sim.utils.translation import translate, translate_message
+from sim.utils.language.messages import Message, translatable
+from sim.utils.language.translation import translate, translate_message
 
 RULES = translatable((
     "How to play: you are asked one question at a time. Answer with the id of one listed move; `pass` is always legal.",

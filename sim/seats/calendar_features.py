@@ -10,8 +10,8 @@ import numpy as np
 
 from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import DECISIONS, Answer, Calendar
+from sim.rules.vocab import calendars
 from sim.scenario.models.calendars import CalendarEntry
-from sim.vocab import calendars
 
 DECLINE = "decline"
 """The first action, which is always legal: stay at home, break the pledge that is called, table nothing, call nobody, or

@@ -7,12 +7,12 @@ from sim.game.session import Game
 from sim.game.turns.council_descriptions import claim_facts, describe_legal_position
 from sim.game.turns.questions import Description
 from sim.game.view.council import Council
-from sim.orders.citations import citation
-from sim.report.positions.motives import label_of
-from sim.report.ruling_view import RulingView
-from sim.utils.messages import Message, join_messages
-from sim.utils.translation import translate_message
-from sim.vocab import kinds
+from sim.narration.positions.motives import label_of
+from sim.narration.ruling_view import RulingView
+from sim.rules.orders.citations import citation
+from sim.rules.vocab import kinds
+from sim.utils.language.messages import Message, join_messages
+from sim.utils.language.translation import translate_message
 
 MOTIVES_SHOWN, WEAKEST = 4, 0.1
 """How many of a member's motives are listed, and the least weight of one in log-odds."""

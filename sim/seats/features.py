@@ -16,8 +16,8 @@ from sim.game.turns.questions import DECISION, FIGHT, VOTE, Facts, Move, Questio
 from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
 from sim.game.view.situation import Situation
-from sim.vocab import kinds
-from sim.vocab.theatre import CONTESTED, FREE_COMMANDS, HELD
+from sim.rules.vocab import kinds
+from sim.rules.vocab.theatre import CONTESTED, FREE_COMMANDS, HELD
 
 Features = dict[str, float]
 GOALS = 6

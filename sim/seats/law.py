@@ -3,9 +3,9 @@
 from sim.game.turns.descriptions import state_name
 from sim.game.turns.questions import Description
 from sim.game.view.law import Law
-from sim.report.names import sentence_case
-from sim.utils.translation import translate, translate_message
-from sim.vocab import kinds
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.utils.language.translation import translate, translate_message
 
 
 def describe_law(law: Law, organisation: str) -> Description:

@@ -12,7 +12,7 @@ from typing import Any
 from sim.game.session import Game
 from sim.scenario.models.schema import Scenario
 from sim.seats.proper_names import CAPITALISED, RUN, WORD, ProperNames, is_inside_sentence, proper_names
-from sim.utils.translation import ENGLISH
+from sim.utils.language.translation import ENGLISH
 
 FIRST_YEAR = 100
 """The number of the year in which a masked game begins. Earlier years stay positive."""

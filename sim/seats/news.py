@@ -12,13 +12,13 @@ from sim.game.view.bargains import Deal
 from sim.game.view.cards import past_card_text
 from sim.game.view.meters import describe_changes
 from sim.game.view.situation import Situation, describe_result
-from sim.orders.prices import open_motion_index
-from sim.report.events import COUNTED, ChronicleEvent
-from sim.report.names import describe_clause
-from sim.utils.messages import Message
-from sim.utils.translation import translate, translate_message, translate_plural
-from sim.vocab import kinds
-from sim.vocab.cards import ASKED, LEFT
+from sim.narration.events import COUNTED, ChronicleEvent
+from sim.narration.names import describe_clause
+from sim.rules.orders.prices import open_motion_index
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import ASKED, LEFT
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import translate, translate_message, translate_plural
 
 Item = dict[str, Any]
 """A piece of news: its `day`, its `kind` (event, result, deal or goal), its `text`, and for a council's event the `motion`."""

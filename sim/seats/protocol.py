@@ -20,7 +20,7 @@ from sim.scenario.errors import quote
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.seats.save_folder import GameFiles
 from sim.seats.session import Names, SeatError, SeatSession, View
-from sim.utils.translation import ENGLISH, translate
+from sim.utils.language.translation import ENGLISH, translate
 
 VERSION = 1
 """The version of the protocol. Adding a request or a field does not change it."""

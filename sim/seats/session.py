@@ -23,7 +23,7 @@ from sim.seats.law import describe_law
 from sim.seats.masking import Mask, require_maskable
 from sim.seats.news import cursor_now, news
 from sim.seats.records import LONGEST_MESSAGE, MOST_MESSAGES, NOTE, Counts, Message, SeatRecord, SessionRecord
-from sim.utils.translation import translate, translate_message
+from sim.utils.language.translation import translate, translate_message
 
 Names = Literal["real", "masked"]
 STRIKES = 2

@@ -4,9 +4,9 @@ from datetime import date
 
 from babel.dates import DateTimeFormat
 
-from sim.utils.alphabet import ALPHABET
-from sim.utils.catalogues import parse_template
-from sim.utils.translation import ENGLISH, get_language, translate
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.catalogues import parse_template
+from sim.utils.language.translation import ENGLISH, get_language, translate
 
 
 def format_date(day: date | int, layout: str, language: str) -> str:

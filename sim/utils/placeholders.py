@@ -7,15 +7,15 @@ into it.
 import re
 from collections.abc import Mapping
 
-from sim.utils.catalogues import PLACEHOLDER as PLACEHOLDER
-from sim.utils.translation import ENGLISH, Template, get_language
+from sim.utils.language.catalogues import PLACEHOLDER as PLACEHOLDER
+from sim.utils.language.translation import ENGLISH, Template, get_language
 
 
 def fill_placeholders(text: str, values: Mapping[str, str]) -> str:
     """Replace each `{name}` that has a value. All other braces stay as they are, and the values are not searched again.
 
-    `{name:gen}` and `{name:m=he|f=she}` follow the grammar of a `Template`'s language (see `sim.utils.translation`). A form that
-    the language lacks gives the value as it is.
+    `{name:gen}` and `{name:m=he|f=she}` follow the grammar of a `Template`'s language (see `sim.utils.language.translation`). A
+    form that the language lacks gives the value as it is.
     """
 
     def fill(match: re.Match[str]) -> str:

@@ -6,9 +6,9 @@ from functools import cache
 
 import pytest
 
-from sim.engine.replay import replay
 from sim.model import AgentError, AllianceModel, State, start_of
-from sim.vocab import kinds
+from sim.rules.engine.replay import replay
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

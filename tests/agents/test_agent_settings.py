@@ -8,7 +8,7 @@ from functools import partial
 import numpy as np
 import pytest
 
-from sim.mesa.lineup import Lineup, record_of
+from sim.agents.lineup import Lineup, record_of
 from sim.model import State
 from sim.utils.user_code import load_object
 

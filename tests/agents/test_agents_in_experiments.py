@@ -10,10 +10,10 @@ import polars as pl
 import pytest
 
 from sim import lab
-from sim.batch.layout import RUN_TABLES
 from sim.cli import main
-from sim.experiments import batches
-from sim.experiments.agents import Entry, entries_of
+from sim.experiments.batch.layout import RUN_TABLES
+from sim.experiments.drivers import batches
+from sim.experiments.drivers.agents import Entry, entries_of
 from sim.model import State
 from sim.utils.user_code import load_object
 

@@ -14,11 +14,11 @@ from pathlib import Path
 import mesa
 import pytest
 
-from sim.engine.run import Run
-from sim.mesa.collector import ClockedCollector
-from sim.mesa.compat import clock_of
+from sim.agents.collector import ClockedCollector
+from sim.agents.compat import clock_of
 from sim.model import AgentError, AllianceModel, Organisation, State, start_of
-from sim.orders.order_log import OrderRefused
+from sim.rules.engine.run import Run
+from sim.rules.orders.order_log import OrderRefused
 from sim.utils.input_warnings import InputWarning
 
 pytestmark = pytest.mark.extended

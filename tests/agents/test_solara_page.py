@@ -7,8 +7,8 @@ import time
 from pathlib import Path
 
 import pytest
-from gate.tiers import find_program
 from playwright.sync_api import expect, sync_playwright
+from project.gate.tiers import find_program
 
 APP = Path(__file__).resolve().parents[2] / "docs" / "examples" / "agents" / "app.py"
 PATIENCE = 180

@@ -11,12 +11,12 @@ import numpy as np
 import pytest
 from worlds.many_states import many_states
 
-from sim.engine.replay import replay
-from sim.engine.run import Run
-from sim.mesa.decisions import KINDS
+from sim.agents.decisions import KINDS
 from sim.model import AgentError, AllianceModel, State, start_of
-from sim.orders.order_log import Orders
-from sim.vocab import kinds, questions
+from sim.rules.engine.replay import replay
+from sim.rules.engine.run import Run
+from sim.rules.orders.order_log import Orders
+from sim.rules.vocab import kinds, questions
 
 pytestmark = pytest.mark.extended
 

@@ -13,9 +13,9 @@ from hypothesis import strategies as st
 
 from sim.authoring.catalogue_update import update_scenario_catalogue
 from sim.gui.catalogue_update import update_catalogue
-from sim.utils.po_editor import PoError
-from sim.utils.po_files import decode_po, split_blocks
-from sim.utils.translation import read_catalogue
+from sim.utils.language.po_editor import PoError
+from sim.utils.language.po_files import decode_po, split_blocks
+from sim.utils.language.translation import read_catalogue
 
 pytestmark = pytest.mark.extended
 

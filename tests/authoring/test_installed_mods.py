@@ -57,7 +57,7 @@ def test_a_mod_is_found_extended_and_packed_with_its_child(packaging):
 
 
 def test_the_list_gives_the_reason_for_each_mod_that_does_not_load(capsys, monkeypatch):
-    monkeypatch.setattr("sim.cli.scenarios.shipped", lambda: ())
+    monkeypatch.setattr("sim.cli.commands.scenarios.shipped", lambda: ())
     install({"a.zip": "<html>", "b.rar": "Rar!", "c/states.yaml": "states: {}", "d.yaml": DRY, "e.yaml": "id: ["})
     install({"f.zip": {"a.yaml": VALLEY, "b.yaml": DRY}, "g.yaml": VALLEY.replace("id: valley", "id: nato")})
     assert main(["scenarios"]) == 0

@@ -8,13 +8,14 @@ import pytest
 from jsonschema import Draft202012Validator
 from pydantic import ValidationError
 
+from sim.authoring.checks.diagnostic_codes import KEYS
 from sim.authoring.json_schema import scenario_schema, schema_text
 from sim.authoring.reference_examples import EXAMPLE
 from sim.authoring.schema_definitions import build_definitions
 from sim.authoring.schema_deprecations import add_deprecated
 from sim.authoring.shared_definitions import with_shared
 from sim.cli import main
-from sim.lint.diagnostic_codes import KEYS
+from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, OF_TWO, QUANTIFIERS, WORDS
 from sim.scenario.load import examine
 from sim.scenario.models.charters import Charter
@@ -23,7 +24,6 @@ from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import SCHEMA_FILE
 from sim.scenario.reader.renamed_keys import KINDS, REUSED
 from sim.scenario.reader.strict_yaml import read_text
-from sim.vocab.hooks import HOOKS
 
 pytestmark = pytest.mark.extended
 
@@ -49,7 +49,7 @@ def is_valid(text: str, judge: Draft202012Validator | None = None) -> bool:
     return (judge or validator()).is_valid(as_json(read_text(text, "a.yaml").data))
 
 
-BAD = sorted([*(ROOT / "tests/bad").glob("*.yaml"), *(ROOT / "tests/bad").glob("*/scenario.yaml")])
+BAD = sorted([*(ROOT / "tests/scenario/bad").glob("*.yaml"), *(ROOT / "tests/scenario/bad").glob("*/scenario.yaml")])
 BEYOND = ("bad-value", "unknown-format")
 """Sorts of fault of the schema layer that a JSON Schema may not see: rules between several keys."""
 TOO_DEEP = ("hazard_outside_its_range.yaml", "out_of_range_in_series.yaml")

@@ -4,7 +4,7 @@ import pytest
 from babel.messages.catalog import Catalog
 
 from sim.gui.catalogue_update import update_catalogue
-from sim.utils.translation import read_catalogue
+from sim.utils.language.translation import read_catalogue
 
 OWN_RULE = 'msgid ""\nmsgstr "Plural-Forms: nplurals=1; plural=0;"\n'
 

@@ -5,12 +5,12 @@ import shutil
 from pathlib import Path
 
 import pytest
-from gate.cases import variants_for_release
+from project.gate.cases import variants_for_release
 
+from sim.authoring.checks.check import report
 from sim.authoring.upgrade import DRAFT_KEYS, STEPS, upgraded
 from sim.cli import main
-from sim.engine.run import Run
-from sim.lint.check import report
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.effects import KEYS

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 import yaml
 
+from sim.authoring.checks.check import report
 from sim.authoring.table_import.world import Tables, files_of
 from sim.cli import main
-from sim.engine.run import Run
-from sim.lint.check import report
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load

@@ -3,11 +3,11 @@
 import re
 from functools import cache
 
+from sim.authoring.checks.check import report
 from sim.authoring.field_descriptions import models
 from sim.authoring.reference import deprecated_keys_reference, format_reference
 from sim.authoring.reference_examples import EXAMPLE, EXAMPLES
 from sim.authoring.reference_types import heading_of
-from sim.lint.check import report
 from sim.scenario.models.effects import EFFECTS
 from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.reader.cache import read

@@ -219,7 +219,7 @@ def test_a_sweep_of_overrides_does_not_flood_the_cache(stored, monkeypatch):
 AUDIT = """
 import os, sys
 sys.addaudithook(lambda event, arguments: event == "open" and isinstance(arguments[0], str | os.PathLike) and print(arguments[0]))
-from sim.lint.check import report
+from sim.authoring.checks.check import report
 from sim.scenario.start_cache import start_for_runs
 report(sys.argv[1])
 start_for_runs(sys.argv[1], (), "scripted", 0, True)

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
+from sim.authoring.checks.check import report
 from sim.cli import main
-from sim.engine.run import Run
-from sim.lint.check import report
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.schema import Scenario

@@ -7,13 +7,13 @@ from pathlib import Path
 import pytest
 
 from sim.authoring.catalogue_update import update_scenario_catalogue
+from sim.authoring.checks.check import report
 from sim.authoring.new_scenario import create_scenario
 from sim.authoring.pack import pack_world
 from sim.cli import main
 from sim.game.core.objectives import localised_text
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text

@@ -65,7 +65,7 @@ def successful(*arguments: object) -> str:
 
 def digests() -> Records:
     """Final state digests of every shipped scenario, with scripted and with random crises."""
-    from sim.engine.run import Run
+    from sim.rules.engine.run import Run
     from sim.scenario.build import build
     from sim.scenario.load import load
     from sim.scenario.reader.discovery import shipped
@@ -182,7 +182,7 @@ def messages() -> Records:
     """The diagnostics for every invalid test scenario, the JSON Schema and the translatable strings."""
     from sim.gui.catalogue_update import collect_messages
 
-    for path in sorted((ROOT / "tests" / "bad").iterdir()):
+    for path in sorted((ROOT / "tests" / "scenario" / "bad").iterdir()):
         yield f"check-{path.name}", command("check", path)
     yield "schema", successful("schema")
     yield "translatable", "".join(sorted(f"{message.id!r}\n" for message in collect_messages() if message.id))

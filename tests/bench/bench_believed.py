@@ -10,7 +10,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT), str(ROOT / "tests")]
 
-from features.believed import WORLDS, shares  # noqa: E402
+from end_to_end.features.believed import WORLDS, shares  # noqa: E402
 
 
 def main() -> int:

@@ -16,9 +16,9 @@ from typing import NamedTuple
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
-from sim.batch.intervals import Estimate, share
 from sim.game.core.players import LEVELS, LOOK_AHEAD
 from sim.game.session import Game
+from sim.utils.intervals import Estimate, share
 
 BANDS = (0.0, 0.1, 0.3, 0.5, 0.7, 0.9, 1.0)
 """Bounds of the bands of chances."""

@@ -11,11 +11,11 @@ from itertools import pairwise
 
 import numpy as np
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
+from sim.rules.vocab import history, kinds
+from sim.rules.world.law import FIRST_DECLARED
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
-from sim.vocab import history, kinds
-from sim.world.law import FIRST_DECLARED
 
 QUARTER, YEAR = 91, 4
 """Days between two samples, and samples in a year."""

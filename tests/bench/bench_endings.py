@@ -26,13 +26,13 @@ import numpy as np
 
 sys.path[:0] = [str(Path(__file__).resolve().parents[2])]
 
-from sim.engine.run import Run  # noqa: E402
+from sim.rules.engine.run import Run  # noqa: E402
+from sim.rules.script import opcodes  # noqa: E402
+from sim.rules.world.layout import Setting  # noqa: E402
 from sim.scenario.build import Start, build  # noqa: E402
 from sim.scenario.evaluate import Expression  # noqa: E402
 from sim.scenario.load import load  # noqa: E402
 from sim.scenario.models.effects import choice_in  # noqa: E402
-from sim.script import opcodes  # noqa: E402
-from sim.world.layout import Setting  # noqa: E402
 
 MOST_SHARE, LEAST_SHARE, SEEN = 0.40, 0.03, 6
 LEAST_MOVE = 0.10

@@ -14,21 +14,21 @@ from typing import NamedTuple
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 import numpy as np
+from rules.fights.rollouts import COLUMNS, foresee
 from scipy.optimize import minimize
 from scipy.stats import norm, qmc
-from theatre.rollouts import COLUMNS, foresee
 
-from sim.calibration.emulator import chances, fit_emulator
-from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
-from sim.hindcast.conflict_outcomes import LONGEST, YEAR
-from sim.hindcast.questions import FURTHER, questions_of, read_occasions, record_of, world_with
-from sim.hindcast.scores import scored
-from sim.history.late_start import history_with
+from sim.experiments.calibration.emulator import chances, fit_emulator
+from sim.experiments.hindcast.conditional_forecasts import crisis_now, forecast_origins
+from sim.experiments.hindcast.conflict_outcomes import LONGEST, YEAR
+from sim.experiments.hindcast.questions import FURTHER, questions_of, read_occasions, record_of, world_with
+from sim.experiments.hindcast.scores import scored
+from sim.rules.vocab.theatre import OUTCOMES
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
+from sim.rules.world.params.theatre import ENDS
 from sim.scenario.build import build
-from sim.vocab.theatre import OUTCOMES
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
-from sim.world.params.theatre import ENDS
+from sim.scenario.record.late_start import history_with
 
 POINTS, RUNS, MANY_RUNS = 256, 24, 400
 SPREAD, FAR = 0.3, 2.3

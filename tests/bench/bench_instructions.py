@@ -17,10 +17,10 @@ from pathlib import Path
 
 import numpy as np
 
-from sim.compiler import llvm
-from sim.compiler.program import Program, find_program, link_test_program
-from sim.engine.compiling import compiled_program, ensure_ir_cached, entries
-from sim.engine.day import TO_BE_DRAINED, begin, simulate_until
+from sim.rules.compiler import llvm
+from sim.rules.compiler.program import Program, find_program, link_test_program
+from sim.rules.engine.compiling import compiled_program, ensure_ir_cached, entries
+from sim.rules.engine.day import TO_BE_DRAINED, begin, simulate_until
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
 

@@ -16,11 +16,11 @@ import traceback
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path[:0] = [str(ROOT), str(ROOT / "tests"), str(ROOT / "tests" / "lint")]
+sys.path[:0] = [str(ROOT), str(ROOT / "tests"), str(ROOT / "tests" / "authoring" / "checks")]
 
 from mutants import mutant, sources  # noqa: E402
 
-from sim.lint.check import Report, report, report_text  # noqa: E402
+from sim.authoring.checks.check import Report, report, report_text  # noqa: E402
 from sim.scenario.build import build  # noqa: E402
 from sim.scenario.load import load, load_text  # noqa: E402
 

@@ -22,7 +22,7 @@ sys.path[:0] = [str(ROOT), str(ROOT / "tests")]
 from bench.bench_yardstick import SCENARIO, agenda_of, spread, timed  # noqa: E402
 from bench.yardstick import live  # noqa: E402
 
-from sim.batch.worker import LocalWorker  # noqa: E402
+from sim.experiments.batch.worker import LocalWorker  # noqa: E402
 from sim.model import AllianceModel  # noqa: E402
 from sim.scenario.build import build  # noqa: E402
 from sim.scenario.load import load  # noqa: E402

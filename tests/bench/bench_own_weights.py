@@ -17,9 +17,9 @@ import polars as pl
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
 from sim import lab
-from sim.calibration.fit import LAPSE
-from sim.calibration.priors import WIDE
-from sim.world.parameters import PARAMETERS
+from sim.experiments.calibration.fit import LAPSE
+from sim.experiments.calibration.priors import WIDE
+from sim.rules.world.parameters import PARAMETERS
 
 GRID = 13
 """Values in the range of a weight at which runs are lived."""

@@ -16,7 +16,7 @@ sys.path[:0] = [str(ROOT), str(ROOT / "tests")]
 
 from worlds.many_states import many_states  # noqa: E402
 
-from sim.engine.run import Run  # noqa: E402
+from sim.rules.engine.run import Run  # noqa: E402
 from sim.scenario.build import Start, build  # noqa: E402
 from sim.scenario.load import load_text  # noqa: E402
 

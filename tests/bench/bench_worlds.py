@@ -18,7 +18,7 @@ sys.path.insert(0, str(ROOT))
 from rich.console import Console  # noqa: E402
 from rich.table import Table  # noqa: E402
 
-from sim.lint.check import report  # noqa: E402
+from sim.authoring.checks.check import report  # noqa: E402
 from sim.scenario.build import build  # noqa: E402
 from sim.scenario.load import load  # noqa: E402
 from sim.scenario.reader.discovery import shipped  # noqa: E402

@@ -3,7 +3,7 @@
     python tests/bench/bench_yardstick.py [--rounds 5] [--plain-from 2009-07-01 --plain-to 2011-01-01]
 
 All ratios come from one sitting and count processor time; the cases take turns, so that a busy machine slows each alike.
-Runs of the engine are counted as the batch lives them, in one thread (`sim.batch.worker`), harvest included.
+Runs of the engine are counted as the batch lives them, in one thread (`sim.experiments.batch.worker`), harvest included.
 """
 
 import argparse
@@ -25,11 +25,11 @@ sys.path[:0] = [str(ROOT), str(ROOT / "tests")]
 
 from bench.yardstick import Agenda, DatedCrisis, DatedMotion, live  # noqa: E402
 
-from sim.batch.worker import LocalWorker  # noqa: E402
-from sim.engine.run import Run  # noqa: E402
+from sim.experiments.batch.worker import LocalWorker  # noqa: E402
+from sim.rules.engine.run import Run  # noqa: E402
+from sim.rules.vocab import kinds  # noqa: E402
 from sim.scenario.build import Start, build  # noqa: E402
 from sim.scenario.load import load  # noqa: E402
-from sim.vocab import kinds  # noqa: E402
 
 SCENARIO = "real-timeline"
 ENGINE_RUNS = 200
@@ -39,7 +39,7 @@ WEIGHTS = (0.0, 0.0, 0.12, 0.15, 0.35, 0.55, 0.75, 1.0)
 
 SPAN = """
 import pathlib, sys, time
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 kept, end, times = pathlib.Path(sys.argv[2]).read_bytes(), int(sys.argv[3]), int(sys.argv[4])

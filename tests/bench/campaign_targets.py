@@ -24,9 +24,9 @@ from bench.bench_endings import MOST_SHARE, Campaign  # noqa: E402
 from bench.measures.campaigns import campaigns, title_of  # noqa: E402
 from bench.measures.figure import Figure, percent, scaled, table  # noqa: E402
 
-from sim.engine.run import Run  # noqa: E402
 from sim.game.core.bookmarks import EVENING, HOUR  # noqa: E402
 from sim.game.turns.table import Table  # noqa: E402
+from sim.rules.engine.run import Run  # noqa: E402
 from sim.scenario.evaluate import Expression, read_out  # noqa: E402
 
 FIRST_SEED = 7001

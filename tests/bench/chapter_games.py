@@ -6,15 +6,15 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.engine import calendar_forecasts
-from sim.engine.day import AT_AN_ERROR, OF_NOBODY, OF_PEOPLE, TO_BE_ANSWERED, simulate_until
 from sim.game import Table
 from sim.game.briefs.wording import help_arrows
 from sim.game.forecasting.chapter_previews import Case, after_ballot, after_visit, help_in_sight
-from sim.orders.calendar_orders import appellant_to_come
-from sim.orders.dispatch import order
+from sim.rules.engine import calendar_forecasts
+from sim.rules.engine.day import AT_AN_ERROR, OF_NOBODY, OF_PEOPLE, TO_BE_ANSWERED, simulate_until
+from sim.rules.orders.calendar_orders import appellant_to_come
+from sim.rules.orders.dispatch import order
+from sim.rules.vocab import calendars, kinds, theatre
 from sim.scenario.load import load
-from sim.vocab import calendars, kinds, theatre
 
 BALLOTS = {"send": kinds.YES, "aside": kinds.ABSTAIN, "veto": kinds.NO}
 POSITIONS = tuple(BALLOTS)

@@ -9,8 +9,8 @@ from collections import Counter
 
 from sim.game.turns.questions import CARD, DECISION, HAND, STAFF_KINDS, VOTE
 from sim.game.turns.table import Table
-from sim.orders.prices import open_motion_index
-from sim.vocab import kinds
+from sim.rules.orders.prices import open_motion_index
+from sim.rules.vocab import kinds
 
 SEEDS = range(1, 6)
 

@@ -17,9 +17,9 @@ from matplotlib.axes import Axes
 from matplotlib.collections import PolyCollection
 from matplotlib.figure import Figure
 
-from sim.scenario.atlas import shipped_atlas
-from sim.scenario.border_cutting import cut
-from sim.scenario.land_claims import LandClaims
+from sim.scenario.geography.atlas import shipped_atlas
+from sim.scenario.geography.border_cutting import cut
+from sim.scenario.geography.land_claims import LandClaims
 from sim.scenario.load import load
 from sim.scenario.models.battlefields import Site, front_sites
 from sim.scenario.models.fronts import Country, Front

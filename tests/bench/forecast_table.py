@@ -21,12 +21,12 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
 
-from sim.engine.risks import chance_for_state, chance_in_situation
+from sim.rules.engine.risks import chance_for_state, chance_in_situation
+from sim.rules.vocab import history
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.world.layout import Setting
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.vocab import history
-from sim.vocab.calendar import DAYS_IN_YEAR
-from sim.world.layout import Setting
 
 ATTACKS = {"force": history.FORCE, "fatal": history.CLASH, "war": history.WAR}
 AT_HOME = {

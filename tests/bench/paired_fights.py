@@ -14,7 +14,7 @@ from pathlib import Path
 
 import numpy as np
 
-from sim.hindcast.scores import paired_losses, scored
+from sim.experiments.hindcast.scores import paired_losses, scored
 
 PROGRAM = """
 import json, sys

@@ -10,7 +10,7 @@ from sim.cli import main
 from sim.cli.layout.tables import table_lines
 from sim.cli.layout.wrapping import columns, refill, wrap, wrap_message
 from sim.cli.output import show_command
-from sim.presentation.tables import Block
+from sim.experiments.formatting.tables import Block
 
 YEARS = tuple(str(year) for year in range(1992, 2028, 4))
 NUMBER = "100 % [99.6, 100]"

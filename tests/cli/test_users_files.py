@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from sim import lab
-from sim.batch.result_folders.kinds import KINDS
 from sim.cli import main
+from sim.experiments.batch.result_folders.kinds import KINDS
 
 pytestmark = pytest.mark.extended
 

@@ -8,12 +8,12 @@ from sim.game.turns.fight_descriptions import describe_positions
 from sim.game.turns.questions import KINDS, PASS, PLAN, WINDOW_KINDS, Turn
 from sim.game.view.fights import Fights
 from sim.game.view.relief import Relief
-from sim.orders.order import Order
-from sim.orders.troop_orders import commands_of, theatre_of
-from sim.report.positions.reasons import DEEDS
-from sim.vocab import theatre as words
-from sim.vocab.contingents import CAVEATS
-from sim.vocab.deeds import STOOD_ASIDE
+from sim.narration.positions.reasons import DEEDS
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import commands_of, theatre_of
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.contingents import CAVEATS
+from sim.rules.vocab.deeds import STOOD_ASIDE
 
 pytestmark = pytest.mark.extended
 SEED = 3

@@ -8,7 +8,7 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.copies import copy_of
 from sim.game.turns.table import Table
-from sim.vocab import history
+from sim.rules.vocab import history
 
 pytestmark = pytest.mark.extended
 

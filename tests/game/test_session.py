@@ -4,11 +4,11 @@ from datetime import date
 
 import pytest
 
-from sim.engine.run import Run
 from sim.game.session import A_FAULT, AN_ANSWER, AN_EVENT, THE_END, Game
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.engine.run import Run
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -12,10 +12,10 @@ from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.session import Game
 from sim.game.turns.questions import HAND
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.orders.order import Order
-from sim.report.events import ChronicleEvent
-from sim.report.ruling_view import RulingView
-from sim.vocab import deals, kinds
+from sim.narration.events import ChronicleEvent
+from sim.narration.ruling_view import RulingView
+from sim.rules.orders.order import Order
+from sim.rules.vocab import deals, kinds
 
 SIX = str(Path(__file__).parents[1] / "worlds" / "six.yaml")
 THREE_CARDS = str(Path(__file__).with_name("three-cards.yaml"))

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 from string import ascii_letters
 
-from sim.utils.po_files import split_entries
+from sim.utils.language.po_files import split_entries
 
 CODE = "el"
 """The Unicode CLDR supplies the months and countries of a real language, and Greek has no Latin letters."""
@@ -58,8 +58,8 @@ def show_history(world):
     from sim.game.article.timeline import timeline_of_run
     from sim.game.core.setup import start_of
     from sim.gui.article_file import article_page
-    from sim.report.chronicle import Chronicler
-    from sim.utils.translation import names_in
+    from sim.narration.chronicle import Chronicler
+    from sim.utils.language.translation import names_in
 
     start = start_of(world, (), "scripted", False)
     timeline = timeline_of_run(start, 3)

@@ -15,8 +15,8 @@ from sim.gui.map.territory_styles import membership
 from sim.gui.screens.scene.chamber import TARGET
 from sim.gui.screens.scene.war.panels import troops_landed
 from sim.gui.screens.watch.beats import BETWEEN_STATES, DEPLOYMENT, OUTCOME, ROLL_CALL
-from sim.vocab import deeds, kinds
-from sim.vocab.theatre import LOST, RUNNING
+from sim.rules.vocab import deeds, kinds
+from sim.rules.vocab.theatre import LOST, RUNNING
 
 SENDS, SENT = ("Sends troops", "Comes on its own"), ("Came", "Came on its own", "Sent troops")
 CITED = {"Voted yes": ("Yes",), "Voted no": ("No",), "Stood aside": ("Abstains",), "Stayed away": ("Stays away",)}

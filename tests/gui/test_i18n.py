@@ -10,7 +10,6 @@ import pytest
 from gui.games import SIX
 from gui.stage import Stage
 
-from sim.charter.articles import ARTICLES
 from sim.game.session import Game
 from sim.gui import catalogue_update, i18n, screenshot
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
@@ -22,16 +21,17 @@ from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS
-from sim.orders.edits import Refusal
-from sim.report.choices import scripted_choice
+from sim.narration.choices import scripted_choice
+from sim.rules.charter.articles import ARTICLES
+from sim.rules.orders.edits import Refusal
+from sim.rules.vocab import kinds
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.effects import choice_in
-from sim.utils import translation
 from sim.utils.asset_paths import asset
-from sim.utils.messages import Message
-from sim.utils.translation import translate
-from sim.vocab import kinds
+from sim.utils.language import translation
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import translate
 
 pytestmark = pytest.mark.extended
 

@@ -10,6 +10,7 @@ from fontTools.pens.ttGlyphPen import TTGlyphPen
 from gui.games import SIX
 from gui.stage import Stage
 
+from sim.authoring.checks.check import report
 from sim.authoring.pack import pack_world
 from sim.game.core.objectives import localised_text
 from sim.game.session import Game
@@ -18,12 +19,11 @@ from sim.gui import i18n
 from sim.gui.date_format import format_day
 from sim.gui.kit.fonts import can_draw, render_text, width, wrapped
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.lint.check import report
-from sim.utils.alphabet import ALPHABET
 from sim.utils.asset_paths import asset
-from sim.utils.font_files import COMMON, FALLBACK, FontFile
 from sim.utils.input_warnings import showing_input_warnings
-from sim.utils.translation import translate
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.font_files import COMMON, FALLBACK, FontFile
+from sim.utils.language.translation import translate
 
 CHINESE = """
 msgid ""

@@ -14,7 +14,7 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.gui.kit.keys import ACTIONS
 from sim.gui.screens.flow.routes import game_screen
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 SEEDS = range(11, 11 + int(os.environ.get("MONKEY_SEEDS", "3")))
 INPUTS = int(os.environ.get("MONKEY_INPUTS", "2000"))

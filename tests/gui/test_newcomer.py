@@ -18,8 +18,8 @@ from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.common.icons import men
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.voting.vote_count import ballot_tip
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -1,6 +1,6 @@
 """Differences between systems: video drivers, high-density screens, sound devices and keys that macOS reserves.
 
-Real Wayland and Windows windows are opened by `tests/release/check_platforms.sh`.
+Real Wayland and Windows windows are opened by `tests/project/release/check_platforms.sh`.
 """
 
 import os

@@ -9,8 +9,8 @@ from sim.game.storage.saves import save
 from sim.gui import screenshot
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.inspectors.organisation import clause_sentence, clause_value
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

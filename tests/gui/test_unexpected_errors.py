@@ -70,7 +70,7 @@ def shown_text(stage: Stage) -> str:
 
 
 def test_a_failed_simulation_shows_its_cause_instead_of_an_ending_and_can_be_rewound(tmp_path):
-    game = Table.start(str(TESTS / "promises" / "overflowing.yaml"), "VAL", "first-quarter").game
+    game = Table.start(str(TESTS / "end_to_end" / "promises" / "overflowing.yaml"), "VAL", "first-quarter").game
     game.pass_time(game.last_day + 1, answers=False)
     stage, _ = seated(game)
     settings = stage.app.settings.model_dump()

@@ -120,10 +120,10 @@ def save_format():
 
 
 def scenario_format():
+    from sim.rules.world.parameters import PARAMETERS
     from sim.scenario.bytecode import expression_functions as words
     from sim.scenario.models.schema import Scenario
     from sim.scenario.reader.formats import FORMAT
-    from sim.world.parameters import PARAMETERS
 
     lines = schema_lines(Scenario.model_json_schema(by_alias=True), "scenario")
     lines |= {f"parameter: {one.name}" for one in PARAMETERS}
@@ -156,7 +156,7 @@ def results_format():
 
 
 def order_log_format():
-    from sim.orders import card_actions, order_log
+    from sim.rules.orders import card_actions, order_log
 
     lines = value_lines(json.loads(order_log.Orders("digest").to_json()), "log")
     lines |= value_lines(card_actions.Act("", "", "", "").entry("2000-01-01"), "card entry")
@@ -178,7 +178,7 @@ def forecast_format():
 
 
 def benchmark_format():
-    from sim.benchmark import results, summary
+    from sim.seats.benchmark import results, summary
 
     parts = {results.HEADER: results.Header, results.GAMES: results.GameResult, results.SUMMARY: summary.Summary}
     return results.FORMAT, {line for name, kind in parts.items() for line in type_lines(kind, name)}

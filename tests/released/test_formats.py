@@ -22,11 +22,11 @@ SEEDED = {
     "save, by a note of the window": ("sim/gui/view_state.py", r'notes\["seat"\] = ', r'\g<0>self.game.notes["seeded"] = '),
     "scenario": ("sim/scenario/models/cards.py", r"(?m)^    stake: ", r"    seeded: int = 0\n\g<0>"),
     "packed scenario": ("sim/scenario/reader/zip_archive.py", r'"\.webp"', r'\g<0>, ".seeded"'),
-    "results": ("sim/batch/request.py", r'"series": self\.series,', r'\g<0> "seeded": 0,'),
-    "order log": ("sim/orders/card_actions.py", r"(?m)^    trust_change: float = 0\.0$", r"\g<0>\n    seeded: float = 0.0"),
+    "results": ("sim/experiments/batch/request.py", r'"series": self\.series,', r'\g<0> "seeded": 0,'),
+    "order log": ("sim/rules/orders/card_actions.py", r"(?m)^    trust_change: float = 0\.0$", r"\g<0>\n    seeded: float = 0.0"),
     "settings": ("sim/gui/settings.py", r"(?m)^    last_save: ", r"    seeded: int = 0\n\g<0>"),
-    "forecast": ("sim/study/forecast_tables.py", r'"caveat":', '"seeded":'),
-    "benchmark": ("sim/benchmark/results.py", r"(?m)^    source: str$", r"\g<0>\n    seeded: int = 0"),
+    "forecast": ("sim/experiments/forecast/tables.py", r'"caveat":', '"seeded":'),
+    "benchmark": ("sim/seats/benchmark/results.py", r"(?m)^    source: str$", r"\g<0>\n    seeded: int = 0"),
     "seat protocol": ("sim/seats/protocol.py", r'"turn": session\.turn', '"seeded": session.turn'),
 }
 

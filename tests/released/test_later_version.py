@@ -8,14 +8,14 @@ import pytest
 import reading
 from changed_copy import changed_copy, run_in_copy
 
-import sim.dynamics.opinion
 import sim.game.cards.catalog
 import sim.game.core.goals
-import sim.living.meters
-import sim.orders.card_actions
-import sim.vocab.goals
-import sim.world.params.judgement
-import sim.world.tables.polity
+import sim.rules.dynamics.opinion
+import sim.rules.living_history.meters
+import sim.rules.orders.card_actions
+import sim.rules.vocab.goals
+import sim.rules.world.params.judgement
+import sim.rules.world.tables.polity
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.scenario.models.goals import GENERIC_FILE
@@ -27,14 +27,14 @@ ROOT = HERE.parents[1]
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json") if json.loads(facts.read_bytes())["saves"])
 NEW_FIELD = r'\1        real("weariness", "index", UNIT, "a new field"),\n'
 CHANGES = (
-    (sim.dynamics.opinion.__file__, r"p\.opinion_pull \* MONTH", r"1.01 * \g<0>"),
-    (sim.world.params.judgement.__file__, r'("vote_habit",\s+)0\.5,', r"\g<1>0.55,"),
-    (sim.world.tables.polity.__file__, r'( +flag\("present", .*\n)', NEW_FIELD),
-    (sim.world.tables.polity.__file__, r'( +flag\("peace", .*\n)', NEW_FIELD),  # this renumbers the later clauses
-    (sim.living.meters.__file__, r"MIDDLE_RISK = 0\.05", "MIDDLE_RISK = 0.02"),
-    (sim.orders.card_actions.__file__, r"(?m)^POINT = ", r"\g<0>1.1 * "),
+    (sim.rules.dynamics.opinion.__file__, r"p\.opinion_pull \* MONTH", r"1.01 * \g<0>"),
+    (sim.rules.world.params.judgement.__file__, r'("vote_habit",\s+)0\.5,', r"\g<1>0.55,"),
+    (sim.rules.world.tables.polity.__file__, r'( +flag\("present", .*\n)', NEW_FIELD),
+    (sim.rules.world.tables.polity.__file__, r'( +flag\("peace", .*\n)', NEW_FIELD),  # this renumbers the later clauses
+    (sim.rules.living_history.meters.__file__, r"MIDDLE_RISK = 0\.05", "MIDDLE_RISK = 0.02"),
+    (sim.rules.orders.card_actions.__file__, r"(?m)^POINT = ", r"\g<0>1.1 * "),
     (sim.game.core.goals.__file__, r"return 100\.0 \* fsum", "return 10.0 + 80.0 * fsum"),
-    (sim.vocab.goals.__file__, r"(?m)^ROUNDS = \d+", "ROUNDS = 1"),
+    (sim.rules.vocab.goals.__file__, r"(?m)^ROUNDS = \d+", "ROUNDS = 1"),
     (GENERIC_FILE, r"(?m)^(good-standing|no-coffins):", r"\1-renamed:"),
     (GENERIC_FILE, r"(?m)^  theme: home$", r"\g<0>\n  weight: 3"),
     (GENERIC_FILE, r'(?m)^(  condition: ")(.*)"$', r'\1not (\2)"'),

@@ -7,25 +7,25 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from sim.compiler import call
-from sim.dynamics import trends
+from sim.rules.compiler import call
+from sim.rules.dynamics import trends
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER, add_months
+from sim.rules.world.layout import WORLD
+from sim.rules.world.parameters import PARAMETERS, parameter_fields
+from sim.rules.world.rng import hash_id
+from sim.rules.world.tables.order import setting_tables
+from sim.rules.world.tables.polity import CHARTERS
+from sim.rules.world.tables.setting import T_GDP, T_STABILITY, T_SUPPORT
 from sim.scenario.build import build, great_circle
-from sim.scenario.build_law import months_later, renewal_day, session_day
 from sim.scenario.load import load, load_text
 from sim.scenario.models.charter_clauses import KEYS
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.common import Coded
 from sim.scenario.models.name_index import SORTS
 from sim.scenario.models.series import knots, value_on
+from sim.scenario.tables.law import months_later, renewal_day, session_day
 from sim.scenario.validation.sizes import NEW_DISPUTES, bytes_needed, sizes
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER, add_months
-from sim.world.layout import WORLD
-from sim.world.parameters import PARAMETERS, parameter_fields
-from sim.world.rng import hash_id
-from sim.world.tables.order import setting_tables
-from sim.world.tables.polity import CHARTERS
-from sim.world.tables.setting import T_GDP, T_STABILITY, T_SUPPORT
 
 ROOT = Path(__file__).resolve().parents[2]
 WORLDS = ROOT / "tests" / "worlds"

@@ -1,4 +1,4 @@
-"""Broken scenarios: each file of `tests/bad` has one fault, and is refused with its expected message and no other."""
+"""Broken scenarios: each file of `tests/scenario/bad` has one fault, and is refused with its expected message and no other."""
 
 import json
 import random
@@ -9,6 +9,7 @@ from typing import get_args
 
 import pytest
 
+from sim.rules.world.rng import hash_id
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import examine, load, load_text
 from sim.scenario.migration.upgrade_keys import upgrade_source
@@ -16,12 +17,11 @@ from sim.scenario.models.introspection import SCENARIO, Shape
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.checks import CHECKS, NUMBERED
 from sim.scenario.validation.references import KEY, REFERENCES
-from sim.world.rng import hash_id
 
 pytestmark = pytest.mark.extended
 
 TESTS = Path(__file__).resolve().parents[1]
-BAD = TESTS / "bad"
+BAD = TESTS / "scenario" / "bad"
 WORLDS = TESTS / "worlds"
 BROKEN = sorted([*BAD.glob("*.yaml"), *BAD.glob("*/scenario.yaml")])
 MINIMAL = (WORLDS / "minimal.yaml").read_text(encoding="utf-8")
@@ -90,7 +90,9 @@ def test_every_check_can_find_something():
     silent = {one.__name__ for one in CHECKS}
     texts = [path.read_text(encoding="utf-8") for path in BROKEN if path.parent == BAD]
     texts += [text for _, text in (*WARNED, *CAMPAIGN_ERRORS)]
-    texts += [(TESTS / "summits" / "five.yaml").read_text(encoding="utf-8").replace("day: 2000-09-04", "day: 2001-01-01")]
+    texts += [
+        (TESTS / "rules" / "calendars" / "five.yaml").read_text(encoding="utf-8").replace("day: 2000-09-04", "day: 2001-01-01")
+    ]
     for text in texts:
         scenario, written = validated_text(text)
         if scenario is None:
@@ -245,9 +247,11 @@ def test_every_key_that_holds_an_id_is_a_reference():
     }  # `sim.scenario.bytecode.compile_cards` looks these up
     defines |= {path for path in found if {"fallen", "stands"} & {*path}}  # these name places of crises: `place_errors`
     defines |= {("map", "borders", "*", "owner"), ("record",), ("watch", "variant")}  # a country, and shipped scenarios
-    defines |= {("map", "pieces", "*", key) for key in ("owner", "control")}  # without dates: tests/lint/test_stray_keys.py
+    defines |= {
+        ("map", "pieces", "*", key) for key in ("owner", "control")
+    }  # without dates: tests/authoring/checks/test_stray_keys.py
     defines |= {("map", "borders", KEY), ("map", "lands", KEY)}
-    defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/bad/base_on_undeclared_land.yaml
+    defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/scenario/bad/base_on_undeclared_land.yaml
     # `check_history` (sim/scenario/validation/risks.py) only warns of unknown ids under `patrons`, `risk` and `explains`, and
     # those under `reference` are ignored. This is deliberate: a variant that removes a state must still load.
     lenient = (("patrons",), ("reference",), ("events", "*", "risk"), ("events", "*", "explains"))
@@ -256,7 +260,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     defines |= {path for path in found if path[0] == "cards" and {"order", "promise", "whom", "speaker"} & {*path}}
     defines |= {path for path in found if path[0] == "retired"}  # ids that no longer exist
     defines |= {("choices", "*"), ("bookmarks", "*", "picture")}  # `check_choices`, and a picture or a shipped scene
-    # A calendar's ids are looked up when it is compiled: tests/summits/test_calendar_mistakes.py
+    # A calendar's ids are looked up when it is compiled: tests/rules/calendars/test_calendar_mistakes.py
     defines |= {path for path in found if path[0] == "calendar"}
     # `check_clauses` and `check_office_risks` look these up, and a route checks its own branches.
     defines |= {path for path in found if path[:3] in (("clauses", "*", "levels"), ("routes", "*", "branches"))}

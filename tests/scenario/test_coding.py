@@ -5,16 +5,16 @@ from datetime import date
 
 import pytest
 
-from sim.history.coding.affinity import affinity
-from sim.history.coding.coded import SumTerm, coded, summed, without_repeats
-from sim.history.coding.dates import first_day, last_day, years_of
-from sim.history.coding.dependence import dependence
-from sim.history.coding.disputed import declared
-from sim.history.coding.emit import FILES
-from sim.history.coding.opinion import opinion
-from sim.history.coding.pairs import garrison, latest_known_year
-from sim.history.coding.record import SCENARIO, CodingSources
-from sim.history.coding.regimes import readiness, stability
+from sim.scenario.record.coding.affinity import affinity
+from sim.scenario.record.coding.coded import SumTerm, coded, summed, without_repeats
+from sim.scenario.record.coding.dates import first_day, last_day, years_of
+from sim.scenario.record.coding.dependence import dependence
+from sim.scenario.record.coding.disputed import declared
+from sim.scenario.record.coding.emit import FILES
+from sim.scenario.record.coding.opinion import opinion
+from sim.scenario.record.coding.pairs import garrison, latest_known_year
+from sim.scenario.record.coding.record import SCENARIO, CodingSources
+from sim.scenario.record.coding.regimes import readiness, stability
 
 pytestmark = pytest.mark.extended
 

@@ -6,13 +6,13 @@ from pathlib import Path
 import pytest
 
 from sim.cli import main
-from sim.engine.run import Run
-from sim.history.late_start import build_at_start
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_saved, load_text
 from sim.scenario.reader.discovery import shipped
 from sim.scenario.reader.strict_yaml import read_text
-from sim.vocab import kinds
+from sim.scenario.record.late_start import build_at_start
 
 MINIMAL = (Path(__file__).resolve().parents[1] / "worlds" / "minimal.yaml").read_text(encoding="utf-8")
 PARTIES = """

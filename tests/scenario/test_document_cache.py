@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from sim.authoring.checks.check import report
 from sim.cli import main
-from sim.lint.check import report
 from sim.scenario import result_cache
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError

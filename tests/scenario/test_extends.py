@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from sim.engine.run import Run
-from sim.lint.check import report
+from sim.authoring.checks.check import report
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text

@@ -9,23 +9,23 @@ import numpy as np
 import pytest
 import shapely
 
-from sim.lint.check import report_text
-from sim.report.theatres import place_name, place_names
-from sim.scenario.atlas import shipped_atlas
-from sim.scenario.base_sites import base_site, towns
-from sim.scenario.border_cutting import cut
-from sim.scenario.build_grounds import fill_grounds
-from sim.scenario.land_claims import LandClaims
+from sim.authoring.checks.check import report_text
+from sim.narration.theatres import place_name, place_names
+from sim.rules.vocab import theatre
+from sim.rules.world.buffer import empty_setting
+from sim.rules.world.parameters import SETTING
+from sim.rules.world.rng_keys import hash_id
+from sim.scenario.geography.atlas import shipped_atlas
+from sim.scenario.geography.base_sites import base_site, towns
+from sim.scenario.geography.border_cutting import cut
+from sim.scenario.geography.land_claims import LandClaims
 from sim.scenario.load import examine_text, load_text
 from sim.scenario.models.battlefields import sites_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.fronts import Country, km_between
+from sim.scenario.tables.grounds import fill_grounds
 from sim.scenario.validation.sizes import sizes
-from sim.utils.translation import names_in
-from sim.vocab import theatre
-from sim.world.buffer import empty_setting
-from sim.world.parameters import SETTING
-from sim.world.rng_keys import hash_id
+from sim.utils.language.translation import names_in
 
 pytestmark = pytest.mark.extended
 

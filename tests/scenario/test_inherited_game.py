@@ -7,9 +7,9 @@ from shutil import copytree
 
 import pytest
 
+from sim.authoring.checks.check import report
 from sim.game.core.setup import GameStart, Setup
 from sim.gui.screens.common.card_text import story_text
-from sim.lint.check import report
 from sim.scenario.build import build
 from sim.scenario.load import examine, load, load_for_runs, load_text
 from sim.scenario.merging.resolve import resolve

@@ -289,7 +289,7 @@ def test_a_faulty_setting_is_one_error_that_shows_the_argument(override, key, co
 
 
 def test_a_faulty_setting_and_a_faulty_file_are_told_together():
-    bad = ROOT / "tests" / "bad" / "unknown_key.yaml"
+    bad = ROOT / "tests" / "scenario" / "bad" / "unknown_key.yaml"
     assert [fault.key for fault in refused(bad, "states.ALF.gpd=5")] == ["unknown-path", "unknown-key"]
 
 

@@ -3,10 +3,10 @@
 import pytest
 
 from sim.authoring.table_import.codes import normal_code
-from sim.history.record_values import _SEPARATOR
 from sim.scenario.load import examine
 from sim.scenario.presumptions import COUNT
 from sim.scenario.reader.amount_suggestions import cut_number, days_meant, number_meant
+from sim.scenario.record.record_values import _SEPARATOR
 from sim.utils.escaping import single_line
 from sim.utils.time_limit import time_limit
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression, read_out

@@ -2,10 +2,10 @@
 
 import pytest
 
+from sim.experiments.sweep.factors import parse_factors
 from sim.scenario.load import load, load_text
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.migration.format1_law import OLD_KEYS
-from sim.study.factors import parse_factors
 from sim.utils import deprecation
 
 CHARTER = "organisations.COMPACT.charter"

@@ -15,9 +15,9 @@ from sim.gui.kit import scenes, shapes
 from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.marker_anchors import land_at
 from sim.gui.map.territory import Territory
-from sim.scenario.feature_matching import StateMatcher
+from sim.scenario.geography.feature_matching import StateMatcher
+from sim.scenario.geography.outline_shapes import land_of
 from sim.scenario.load import examine, examine_text, load, load_text
-from sim.scenario.outline_shapes import land_of
 from sim.scenario.reader import pictures
 from sim.scenario.reader.geojson import Feature
 

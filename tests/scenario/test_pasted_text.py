@@ -2,7 +2,7 @@
 
 import pytest
 
-from sim.orders.order_log import Orders
+from sim.rules.orders.order_log import Orders
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load_text
 from sim.scenario.models.suggestions import remedy_for_day

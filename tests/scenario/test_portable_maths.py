@@ -4,7 +4,7 @@ import math
 
 import pytest
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.battlefields import distance_degrees

@@ -4,13 +4,13 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from sim.compiler import call
+from sim.rules.compiler import call
+from sim.rules.script.interpreter import value
 from sim.scenario.build import build
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.satisfiability import is_possible
 from sim.scenario.load import load
 from sim.scenario.models.encoder import Lookup
-from sim.script.interpreter import value
 
 pytestmark = pytest.mark.extended
 

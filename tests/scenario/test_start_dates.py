@@ -3,7 +3,7 @@
 from datetime import date
 from pathlib import Path
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 from sim.scenario.start_dates import day_of_beginning

@@ -7,15 +7,15 @@ import numpy as np
 import pytest
 import yaml
 
-from sim.engine.run import Run
-from sim.history.late_start import build_at_start
-from sim.lint.check import report
+from sim.authoring.checks.check import report
+from sim.experiments.comparison.changes import scenario_changes
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.load import examine_text, load, load_text
 from sim.scenario.merging.extends import read_text_with_parents, read_with_parents
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.reader.discovery import find
-from sim.study.changes import scenario_changes
-from sim.vocab import kinds
+from sim.scenario.record.late_start import build_at_start
 
 pytestmark = pytest.mark.extended
 

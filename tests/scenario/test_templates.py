@@ -2,7 +2,7 @@
 
 import pytest
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import examine_text, load_text
 from sim.scenario.merging.resolve import resolve

@@ -8,8 +8,8 @@ from sim.game.cards.generic_cards import CARD_TEXTS
 from sim.scenario.load import load
 from sim.scenario.models.goals import GOAL_TEXTS
 from sim.scenario.reader.discovery import shipped
+from sim.utils.language.translation import names_in
 from sim.utils.placeholders import measure_text
-from sim.utils.translation import names_in
 
 pytestmark = pytest.mark.extended
 

@@ -55,7 +55,7 @@ def test_check_runs_again_when_a_missing_include_appears(tmp_path, monkeypatch, 
             raise KeyboardInterrupt
         (tmp_path / "more.yaml").write_text("parameters: {}\n", encoding="utf-8")
 
-    monkeypatch.setattr("sim.cli.check.time.sleep", sleep)
+    monkeypatch.setattr("sim.cli.commands.check.time.sleep", sleep)
     assert main(["check", str(tmp_path), "--watch"]) == 130
     printed = capsys.readouterr().out
     assert 'there is no file "more.yaml"' in printed and "error" not in printed.splitlines()[-1]

@@ -6,15 +6,15 @@ from datetime import date
 import pytest
 
 from sim.cli import main
-from sim.engine.run import Run
 from sim.game import Table
 from sim.game.core.setup import Setup
 from sim.game.storage import saves
 from sim.game.watch.history import History
-from sim.history.late_start import build_at_start
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text, outlines
-from sim.vocab import kinds
+from sim.scenario.record.late_start import build_at_start
 
 pytestmark = pytest.mark.extended
 

@@ -7,18 +7,18 @@ from pathlib import Path
 
 import pytest
 
+from sim.authoring.checks.check import report
 from sim.cli import main
-from sim.engine.run import Run
+from sim.experiments.comparison.changes import scenario_changes
 from sim.game import Game
 from sim.game.core.setup import Setup
 from sim.game.watch.history import History
-from sim.history.late_start import build_at_start
-from sim.lint.check import report
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.load import examine, load, load_text
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.own_entries import own_entries
-from sim.study.changes import scenario_changes
-from sim.vocab import kinds
+from sim.scenario.record.late_start import build_at_start
 
 pytestmark = pytest.mark.extended
 

@@ -14,10 +14,10 @@ from sim.game.storage import saves
 from sim.game.turns.council_descriptions import motion_numbers
 from sim.game.turns.questions import KINDS, IllegalMove
 from sim.game.view.council import Council
-from sim.orders.edits import Refusal
+from sim.rules.orders.edits import Refusal
+from sim.rules.vocab import history
 from sim.seats import article4_v0
 from sim.seats.pages import MORE
-from sim.vocab import history
 
 pytestmark = pytest.mark.extended
 

@@ -10,8 +10,8 @@ from sim.game.storage import saves
 from sim.game.storage.save_file import SaveError
 from sim.game.turns.questions import FORECASTS
 from sim.game.turns.table import Table
+from sim.rules.vocab import kinds
 from sim.seats.session import SeatError, SeatSession
-from sim.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

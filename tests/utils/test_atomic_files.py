@@ -12,8 +12,8 @@ from pathlib import Path
 import pytest
 
 from sim.authoring.upgrade import upgraded, written
-from sim.batch.lock import TRIES, Lock
 from sim.cli import main
+from sim.experiments.batch.lock import TRIES, Lock
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.gui.settings import Settings, load_settings, save_settings
@@ -79,7 +79,7 @@ def test_a_disk_that_fails_is_told_and_the_old_file_stays(number, tmp_path, monk
 @posix
 def test_a_share_that_numbers_its_files_anew_at_every_look_is_no_endless_loop(tmp_path, monkeypatch):
     looks = []
-    monkeypatch.setattr("sim.batch.lock._is_at", lambda handle, path: looks.append(path))
+    monkeypatch.setattr("sim.experiments.batch.lock._is_at", lambda handle, path: looks.append(path))
     lock = Lock(tmp_path / "lock")
     assert len(looks) == TRIES and not lock.is_held
     lock.release()

@@ -7,7 +7,7 @@ import threading
 
 import pytest
 
-from sim.batch.lock import Lock
+from sim.experiments.batch.lock import Lock
 from sim.utils.file_locks import file_build_lock, supports_locks
 
 

@@ -6,7 +6,7 @@ import pickle
 
 import pytest
 
-from sim.utils.messages import Message, join_messages
+from sim.utils.language.messages import Message, join_messages
 
 
 def test_message_equals_its_english_text():

@@ -55,7 +55,7 @@ def test_what_would_not_come_back_is_refused(value):
         to_plain_data({"a": [value]}, {})
 
 
-@pytest.mark.parametrize("name", [("builtins", "print"), ("sim.cli", "main"), ("sim.utils.alphabet", "Alphabet")])
+@pytest.mark.parametrize("name", [("builtins", "print"), ("sim.cli", "main"), ("sim.utils.language.alphabet", "Alphabet")])
 def test_the_data_cannot_call_anything(name):
     with pytest.raises(TypeError):
         from_plain_data(marshal.dumps(([name], [(0, [], ())])), {})

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from sim.cli import main
-from sim.hindcast.page import BEGIN, END, write_page
+from sim.experiments.pages.hindcast import BEGIN, END, write_page
 from sim.scenario.load import load
 from sim.utils.atomic_files import rewrite_file, write_atomically
 from sim.utils.text_layout import encode_like

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from sim.study.design_table import read_design
+from sim.experiments.sweep.design_table import read_design
 from sim.utils.tables.cells import Unclear, day, decimal_mark, number, truth
 from sim.utils.tables.reader import read_table
 from sim.utils.tables.table import TableError

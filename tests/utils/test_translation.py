@@ -9,10 +9,10 @@ import warnings
 
 import pytest
 
-from sim.utils.grammar import Person
 from sim.utils.input_warnings import InputWarning
-from sim.utils.messages import Message, list_messages
-from sim.utils.translation import (
+from sim.utils.language.grammar import Person
+from sim.utils.language.messages import Message, list_messages
+from sim.utils.language.translation import (
     format_number,
     get_language,
     languages,
@@ -211,7 +211,8 @@ def test_a_message_is_translated_alike_after_copying():
 
 def test_english_loads_no_catalogue_and_no_babel():
     program = (
-        "import sys; from sim.utils.translation import *; from sim.utils import translation; translation.load_catalogue = None;"
+        "import sys; from sim.utils.language.translation import *;"
+        "from sim.utils.language import translation; translation.load_catalogue = None;"
         "translate('{x} {x:sg=a|pl=b}', 'en', x=list_names('AB', 'en')); translate_plural('a', 'b', 2, 'en');"
         "format_number(1.5, 'en'); names_in('en'); translate_person('A B', 'en');"
         "sys.exit(bool({'babel', 'yaml'} & {*sys.modules}))"

@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from rich.cells import set_cell_size
 
-from sim.batch.answers.parts import Answer, Change, Crisis, Member, Share, Side
-from sim.batch.answers.words import counted, roughly, short_title
 from sim.cli.layout.wrapping import columns, wrap
-from sim.presentation.numbers import percentage
+from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Member, Share, Side
+from sim.experiments.batch.answers.words import counted, roughly, short_title
+from sim.experiments.formatting.numbers import percentage
 from sim.utils.escaping import for_terminal, single_line
 
 WIDTH, HEIGHT = 80, 24

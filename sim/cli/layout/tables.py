@@ -9,7 +9,7 @@ from itertools import takewhile, zip_longest
 from typing import NamedTuple
 
 from sim.cli.layout.wrapping import HANGING, columns, wrap
-from sim.presentation.tables import Block
+from sim.experiments.formatting.tables import Block
 
 GAP = 2
 NARROWEST_TEXT = 22

@@ -5,16 +5,16 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.day import simulate_until
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.motion_view import MotionFork, MotionReading, troop_chance
 from sim.game.forecasting.rollouts import Rollouts
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.utils.messages import Message
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
+from sim.rules.engine.day import simulate_until
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import Message
 
 LOST = 0.1
 """The chance below which a motion counts as lost."""

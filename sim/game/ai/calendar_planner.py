@@ -2,11 +2,11 @@
 
 import numpy as np
 
-from sim.engine import calendar_forecasts as columns
 from sim.game.forecasting.crisis_rehearsals import FIRST_SEED, forecast_crisis, rehearse
 from sim.game.forecasting.hidden_information import fork_without_script
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.rules.engine import calendar_forecasts as columns
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 
 FUTURES, REHEARSALS = 20, 16
 PROBE = 0.3

@@ -19,8 +19,8 @@ from sim.game.forecasting.forecast import Forecast
 from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.hidden_information import MaskedWorld
 from sim.game.forecasting.rollouts import Rollouts
-from sim.vocab.calendar import DAYS_IN_YEAR
-from sim.vocab.readings import AT_DAY, AT_END
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.vocab.readings import AT_DAY, AT_END
 
 
 class Depth(NamedTuple):

@@ -11,16 +11,16 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine import motions
 from sim.game.core.protocols import Played
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, answer_order
 from sim.game.diplomacy.motion_view import MotionFork
-from sim.orders.calendar_orders import NOT_OPEN
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import free_influence, open_motion_index
-from sim.orders.visits import read_visits
-from sim.vocab import kinds
+from sim.rules.engine import motions
+from sim.rules.orders.calendar_orders import NOT_OPEN
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import free_influence, open_motion_index
+from sim.rules.orders.visits import read_visits
+from sim.rules.vocab import kinds
 
 MONTHS_OF_PLANS = (1, 4, 7, 10)
 """The months in which a state in a crisis considers unprompted plans. A state at peace does so only in the first."""

@@ -15,13 +15,13 @@ from sim.game.ai.plans import plans_on
 from sim.game.core.forks import give_order
 from sim.game.core.protocols import Played
 from sim.game.diplomacy.motion_view import Aims, nobodys_aims
-from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.orders.order_log import Desk, Orders
-from sim.vocab import kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.rules.orders.dispatch import OpenDecision, open_decisions
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.orders.order_log import Desk, Orders
+from sim.rules.vocab import kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 
 REHEARSALS = 3
 """The number of rehearsals. The AI uses few rollouts and mostly answers alike, so more would add little."""

@@ -1,11 +1,11 @@
 """Word an appeal to a council in the past tense: the request, what stood in its way, and the result."""
 
-from sim.engine.run import Ruling
 from sim.game.article.words import say
-from sim.report.appeals import ADOPTED, FORTNIGHT, MANY, TWO_MONTHS, AppealSummary, abstainers, objectors
-from sim.report.names import instrument_words
-from sim.utils.translation import list_names
-from sim.vocab import kinds, law
+from sim.narration.appeals import ADOPTED, FORTNIGHT, MANY, TWO_MONTHS, AppealSummary, abstainers, objectors
+from sim.narration.names import instrument_words
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import kinds, law
+from sim.utils.language.translation import list_names
 
 REASONS = {
     getattr(kinds, name): f"reason {name}"

@@ -15,10 +15,10 @@ from sim.game.article.stories import Stories
 from sim.game.article.timeline import Timeline
 from sim.game.article.words import count_words, long_date, say, table_date, year_of, years
 from sim.game.core.objectives import localised_text
-from sim.report.facts import FOUGHT
-from sim.report.names import sentence_case
-from sim.utils.translation import format_number, list_names
-from sim.vocab import kinds
+from sim.narration.facts import FOUGHT
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.utils.language.translation import format_number, list_names
 
 MOST_NAMED = 12
 """The most members that the first sentence names."""

@@ -4,16 +4,16 @@ from dataclasses import dataclass, field
 
 import numpy as np
 
-from sim.engine.run import Ruling
 from sim.game.article.items import AUTHORED, Item
 from sim.game.article.roster import Roster
 from sim.game.article.script_index import OPEN_CRISIS, ScriptIndex, strings
 from sim.game.article.timeline import CardAnswer, Timeline
-from sim.report.appeals import ADOPTED
-from sim.report.facts import FOUGHT
-from sim.report.matters import Matter
+from sim.narration.appeals import ADOPTED
+from sim.narration.facts import FOUGHT
+from sim.narration.matters import Matter
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import deals, kinds
 from sim.scenario.models.card_logic.card_conditions import FIGHTS, split_condition
-from sim.vocab import deals, kinds
 
 OF_A_CRISIS = frozenset({
     kinds.E_CRISIS_ENDED, kinds.E_OUTCOME, kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED, kinds.E_ESCALATED,

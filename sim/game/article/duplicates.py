@@ -4,8 +4,8 @@ from dataclasses import replace
 
 from sim.game.article.items import AUTHORED, Item
 from sim.game.article.stories import Stories
-from sim.report.names import FIRST_DECLARED
-from sim.vocab import kinds
+from sim.narration.names import FIRST_DECLARED
+from sim.rules.vocab import kinds
 
 CAUSED_BY = {
     kinds.E_LEFT: {"leave"}, kinds.E_JOINED: {"join"}, kinds.E_SPLIT: {"split"}, kinds.E_MERGED: {"merge"},

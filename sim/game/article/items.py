@@ -9,10 +9,10 @@ import numpy as np
 from sim.game.article.narratives import Narratives
 from sim.game.article.timeline import CardAnswer, Timeline
 from sim.game.article.words import year_of
-from sim.report.chronicle import Chronicler, Line
-from sim.report.matters import Matter
-from sim.report.script import BRINGS
-from sim.vocab import deals, kinds
+from sim.narration.chronicle import Chronicler, Line
+from sim.narration.matters import Matter
+from sim.narration.script import BRINGS
+from sim.rules.vocab import deals, kinds
 
 LEADER_CHANGES = (kinds.E_LEADER, kinds.E_LEADER_LEFT)
 AUTHORED = (kinds.E_HAPPENED, kinds.E_MESSAGE, kinds.E_CHOSEN)

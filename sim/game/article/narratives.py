@@ -9,11 +9,11 @@ import numpy as np
 from sim.game.article.timeline import CardAnswer, Timeline
 from sim.game.core.objectives import localised_text
 from sim.game.core.story_readings import NamedEnding
-from sim.report.phrases import with_article
+from sim.narration.phrases import with_article
+from sim.rules.vocab import kinds
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.schema import EventEntry
-from sim.utils.translation import ENGLISH
-from sim.vocab import kinds
+from sim.utils.language.translation import ENGLISH
 
 LEADING_ARTICLE = re.compile(r"^(The|An?) ")
 

@@ -8,8 +8,8 @@ from sim.game.article.crises import AFTERMATH, OF_AN_EXPEDITION, Story
 from sim.game.article.duplicates import without_duplicates
 from sim.game.article.items import AUTHORED, LEADER_CHANGES, Item
 from sim.game.article.stories import NEW_MAP, Stories
-from sim.report.matters import TOGETHER
-from sim.vocab import deals, kinds
+from sim.narration.matters import TOGETHER
+from sim.rules.vocab import deals, kinds
 
 ORDER = {kinds.E_APPEAL: -2, kinds.E_DEAL: 1, kinds.E_OUTCOME: 2, kinds.E_GONE: 4} | dict.fromkeys(AFTERMATH, 3)
 """The order of a day's items in a crisis: the force before the price paid for it, and the outcome before its consequences."""

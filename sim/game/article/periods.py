@@ -14,9 +14,9 @@ from sim.game.article.stories import Stories
 from sim.game.article.threads import by_thread
 from sim.game.article.words import say, year_of, years
 from sim.game.core.objectives import localised_text
-from sim.report.names import sentence_case
-from sim.utils.translation import list_names
-from sim.vocab import kinds
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.utils.language.translation import list_names
 
 MOST_PERIODS, FEWEST_YEARS = 7, 2
 FEWEST_ITEMS = 5

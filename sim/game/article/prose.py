@@ -11,10 +11,10 @@ from sim.game.article.passages import NAMED_CONFLICT, Passage
 from sim.game.article.stories import Stories
 from sim.game.article.wording import OF_A_CALENDAR
 from sim.game.article.words import long_date, say, years
-from sim.report.facts import FOUGHT
-from sim.report.names import sentence_case
-from sim.utils.translation import list_names
-from sim.vocab import kinds
+from sim.narration.facts import FOUGHT
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.utils.language.translation import list_names
 
 FULL = 6
 """Sentences from which a paragraph ends at the next change of subject."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 import numpy as np
 
 from sim.game.article.timeline import Timeline
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 SEATED = (*kinds.IN, kinds.SUSPENDED)
 """The statuses during which a membership lasts."""

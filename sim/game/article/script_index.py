@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 from sim.game.article.items import Collector, Item
 from sim.game.article.timeline import Timeline
+from sim.rules.vocab import kinds
 from sim.scenario.models.effects import EffectBody, bodies, choice_in, unconditional
-from sim.vocab import kinds
 
 OPEN_CRISIS = re.compile(r"(?<!not )crisis_open\(([\w-]+)\)")
 IDENTIFIER = re.compile(r"[\w-]+")

@@ -9,9 +9,9 @@ from sim.game.article.roster import Roster
 from sim.game.article.script_index import IDENTIFIER, ScriptIndex, strings
 from sim.game.article.timeline import Timeline
 from sim.game.article.wording import ROUTINE_ORDERS, Wording
-from sim.report.facts import FOUGHT
-from sim.report.matters import OF_AN_APPEAL
-from sim.vocab import deals, kinds
+from sim.narration.facts import FOUGHT
+from sim.narration.matters import OF_AN_APPEAL
+from sim.rules.vocab import deals, kinds
 
 ROUTINE = frozenset({
     kinds.E_POLL, kinds.E_EXERCISE, kinds.E_EXERCISE_BOYCOTTED, kinds.E_EXERCISE_CANCELLED, kinds.E_SESSION_BOYCOTTED,

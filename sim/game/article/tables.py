@@ -11,14 +11,14 @@ from sim.game.article.stories import Stories
 from sim.game.article.timeline import Timeline
 from sim.game.article.words import say, table_date, year_of
 from sim.game.core.objectives import localised_text
-from sim.report.appeals import ADOPTED
-from sim.report.names import describe_clause, instrument_words, sentence_case
-from sim.report.sentences import script_text
+from sim.narration.appeals import ADOPTED
+from sim.narration.names import describe_clause, instrument_words, sentence_case
+from sim.narration.sentences import script_text
+from sim.rules.vocab import kinds
 from sim.scenario.models.effects import bodies, unconditional
 from sim.scenario.models.effects.organisations import Office
+from sim.utils.language.translation import format_number
 from sim.utils.placeholders import fill_placeholders
-from sim.utils.translation import format_number
-from sim.vocab import kinds
 
 REASONS = {kinds.E_NOT_RENEWED: "not renewed", kinds.E_EXPELLED: "expelled", kinds.E_STATE_ENDED: "ended"}
 NOTHING = Claim("")

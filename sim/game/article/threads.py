@@ -8,7 +8,7 @@ from sim.game.article.passages import PRELUDE, SOON, Passage
 from sim.game.article.roster import STATUS_CHANGES
 from sim.game.article.stories import Stories
 from sim.game.article.wording import ROUTINE_ORDERS
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 MILESTONES = (
     kinds.E_IN_FORCE, kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED, kinds.E_DISSOLVED, kinds.E_MERGED,

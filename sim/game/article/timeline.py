@@ -8,23 +8,23 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.run import Ruling, Run
 from sim.game.core.setup import GameStart, start_of
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
-from sim.history.late_start import past_of
-from sim.history.recorded_decisions import RecordError
-from sim.history.replay_record import HistoryReplay
-from sim.report.appeals import ADOPTED
-from sim.report.phrases import with_article
+from sim.narration.appeals import ADOPTED
+from sim.narration.phrases import with_article
+from sim.rules.engine.run import Ruling, Run
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import World
 from sim.scenario.build import Start
 from sim.scenario.models.cards import AnswerEntry, CardEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import OrganisationEntry, Scenario
 from sim.scenario.reader.discovery import shipped
-from sim.utils.translation import get_language
-from sim.world.buffer import StateBuffer
-from sim.world.layout import World
+from sim.scenario.record.late_start import past_of
+from sim.scenario.record.recorded_decisions import RecordError
+from sim.scenario.record.replay_record import HistoryReplay
+from sim.utils.language.translation import get_language
 
 
 class TimelineError(ValueError):

@@ -10,22 +10,22 @@ from sim.game.article.items import AUTHORED, LEADER_CHANGES, Collector, Item
 from sim.game.article.roster import Roster
 from sim.game.article.timeline import Timeline
 from sim.game.article.words import say
-from sim.report import phrases
-from sim.report.appeals import ADOPTED, MANY, objectors
-from sim.report.deals import payment_words, term_words
-from sim.report.history_phrases import MOTIVES, OF_LIVING_HISTORY
-from sim.report.motions import AGAINST
-from sim.report.names import FIRST_DECLARED, describe_clause
-from sim.report.narrator import strongest_motives
-from sim.report.phrases import with_article
-from sim.report.script import ending_of
+from sim.narration import phrases
+from sim.narration.appeals import ADOPTED, MANY, objectors
+from sim.narration.deals import payment_words, term_words
+from sim.narration.history_phrases import MOTIVES, OF_LIVING_HISTORY
+from sim.narration.motions import AGAINST
+from sim.narration.names import FIRST_DECLARED, describe_clause
+from sim.narration.narrator import strongest_motives
+from sim.narration.phrases import with_article
+from sim.narration.script import ending_of
+from sim.rules.vocab import deals, kinds, theatre
+from sim.rules.vocab.contingents import AFTER_LOSSES
 from sim.scenario.models.effects import bodies, unconditional
 from sim.scenario.models.effects.diplomacy import Leader
-from sim.utils.grammar import Person
+from sim.utils.language.grammar import Person
+from sim.utils.language.translation import format_number, get_language, list_names, translate
 from sim.utils.placeholders import fill_placeholders
-from sim.utils.translation import format_number, get_language, list_names, translate
-from sim.vocab import deals, kinds, theatre
-from sim.vocab.contingents import AFTER_LOSSES
 
 PLAIN = {
     kinds.E_SIGNED: "signed treaty", kinds.E_NOT_SIGNED: "not signed", kinds.E_IN_FORCE: "in force", kinds.E_JOINED: "joined",

@@ -4,8 +4,8 @@ from datetime import date
 
 from sim.game.article.phrases import PHRASES
 from sim.utils.dates import format_date
-from sim.utils.messages import Message
-from sim.utils.translation import translate
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import translate
 
 CONTEXT = "article"
 TEXTS = {

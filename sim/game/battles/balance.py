@@ -3,12 +3,12 @@
 from math import prod
 from typing import NamedTuple
 
-from sim.compiler import call
-from sim.theatre.axes import main_line
-from sim.theatre.front.combat import cover_against, form_line, share_at_front, terrain_of, with_support
-from sim.vocab import theatre as words
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.rules.compiler import call
+from sim.rules.fights.axes import main_line
+from sim.rules.fights.front.combat import cover_against, form_line, share_at_front, terrain_of, with_support
+from sim.rules.vocab import theatre as words
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 
 
 class Balance(NamedTuple):

@@ -16,14 +16,14 @@ from sim.game.core.position import GamePosition
 from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given, is_suing, own_commands
 from sim.game.diplomacy.available_orders import refusal_of
 from sim.game.forecasting.crisis_outcomes import LIVES, Fight
-from sim.orders.card_actions import POINT
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.orders.troop_orders import Aimed, check_task, commands_of, free_orders, packed, side_of, theatre_of
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer
+from sim.rules.orders.card_actions import POINT
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import Aimed, check_task, commands_of, free_orders, packed, side_of, theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer
 
 if TYPE_CHECKING:
     from sim.game.session import Game

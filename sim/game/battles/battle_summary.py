@@ -8,23 +8,23 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.readings import read_theatre
 from sim.game.session import Game
-from sim.orders.troop_orders import side_of
-from sim.report.script import effects_of
-from sim.report.theatres import TheatreView
-from sim.theatre.axes import has_lost_capital
-from sim.theatre.consequences import final_status
-from sim.theatre.front.peace import LULL, has_its_aim
-from sim.theatre.front.staff import has_halted
-from sim.theatre.prospects import SPENT, STALEMATE
-from sim.theatre.turn import days_of
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer
-from sim.world.layout import World
+from sim.narration.script import effects_of
+from sim.narration.theatres import TheatreView
+from sim.rules.compiler import call
+from sim.rules.fights.axes import has_lost_capital
+from sim.rules.fights.consequences import final_status
+from sim.rules.fights.front.peace import LULL, has_its_aim
+from sim.rules.fights.front.staff import has_halted
+from sim.rules.fights.prospects import SPENT, STALEMATE
+from sim.rules.fights.turn import days_of
+from sim.rules.orders.troop_orders import side_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import World
 
 ENDS_OF_WILL = ("worn", "heart", "streets", "guarded", "outmatched", "stalled", "enough")
 """Why the challenger gave up: too few men, no will, no streets, every target guarded, outmatched, no town taken, or other."""

@@ -5,21 +5,21 @@ from typing import Literal, NamedTuple
 
 import numpy as np
 
-from sim.charter.contributions import ANSWER_NO, ANSWER_YES
-from sim.compiler import call
 from sim.game.battles.balance import Balance
-from sim.theatre.axes import CONTACT_KM, TOWN_KM, entry_of, is_engaged, km_between
-from sim.theatre.battle import troops_by
-from sim.theatre.consequences import final_status
-from sim.theatre.front.combat import spirit_of
-from sim.theatre.losses import KILLED
-from sim.vocab import contingents, kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.world.crises.appeals import is_before_council
-from sim.world.layout import Setting, World
-from sim.world.military.arrivals import troops_there
-from sim.world.troops import side_helped
+from sim.rules.charter.contributions import ANSWER_NO, ANSWER_YES
+from sim.rules.compiler import call
+from sim.rules.fights.axes import CONTACT_KM, TOWN_KM, entry_of, is_engaged, km_between
+from sim.rules.fights.battle import troops_by
+from sim.rules.fights.consequences import final_status
+from sim.rules.fights.front.combat import spirit_of
+from sim.rules.fights.losses import KILLED
+from sim.rules.vocab import contingents, kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.crises.appeals import is_before_council
+from sim.rules.world.layout import Setting, World
+from sim.rules.world.military.arrivals import troops_there
+from sim.rules.world.troops import side_helped
 
 Answer = Literal["unasked", "open", "refused", "granted"]
 FORTIFIED = 0.25

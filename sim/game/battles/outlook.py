@@ -4,10 +4,10 @@ from functools import cached_property
 
 import numpy as np
 
-from sim.batch.intervals import Estimate
 from sim.game.forecasting.crisis_outcomes import FightForecast
-from sim.theatre.order_preview import LEFT, PLACE, SEEN
-from sim.vocab import theatre as words
+from sim.rules.fights.order_preview import LEFT, PLACE, SEEN
+from sim.rules.vocab import theatre as words
+from sim.utils.intervals import Estimate
 
 WORTHS = {
     "held": (1.0, 0.0), "settled": (0.8, 0.5), "frozen_line": (0.45, 0.8), "territory_lost": (0.1, 1.0),

@@ -6,9 +6,9 @@ import numpy as np
 
 from sim.game.battles.fight_day import FightDay
 from sim.game.forecasting.crisis_outcomes import Rollouts
-from sim.theatre.losses import KILLED
-from sim.theatre.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, REACHED, RELIEVED, SEEN
-from sim.vocab import theatre as words
+from sim.rules.fights.losses import KILLED
+from sim.rules.fights.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, REACHED, RELIEVED, SEEN
+from sim.rules.vocab import theatre as words
 
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.15, 10.0
 """The least differences that make a choice: in a chance or a share of the ground, and in deaths, as a share and as a number."""

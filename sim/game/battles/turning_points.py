@@ -2,17 +2,17 @@
 
 from typing import Any, Literal, NamedTuple
 
-from sim.compiler import call
 from sim.game.battles.battle import days_of_commands, pending_commands
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.core.standing_orders import given
 from sim.game.session import Game
-from sim.orders.troop_orders import commands_of, side_of, theatre_of
-from sim.theatre.axes import TOWN_KM
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER, WEEK
-from sim.world.crises.appeals import is_before_council
+from sim.rules.compiler import call
+from sim.rules.fights.axes import TOWN_KM
+from sim.rules.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER, WEEK
+from sim.rules.world.crises.appeals import is_before_council
 
 Kind = Literal[
     "opening", "terms", "fell", "answer", "landed", "relieved", "besieged", "streets", "turned", "retaken", "lull", "rejected",

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from functools import cached_property, partial
 from typing import Literal, NamedTuple
 
-from sim.compiler import call
 from sim.game.battles.battle import battle_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
@@ -12,16 +11,17 @@ from sim.game.battles.turning_points import TurningPoint, is_offered_terms
 from sim.game.core.command_prices import CommandPrice, price_of_commands
 from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given
 from sim.game.session import Game
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.theatre.axes import entry_of, flank_line, main_line
-from sim.theatre.commands import obey
-from sim.theatre.front.plans import choose_rally
-from sim.theatre.front.staff import direct_troops
-from sim.theatre.turn import days_of
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER, WEEK
-from sim.world.calendars import is_announced
+from sim.rules.compiler import call
+from sim.rules.fights.axes import entry_of, flank_line, main_line
+from sim.rules.fights.commands import obey
+from sim.rules.fights.front.plans import choose_rally
+from sim.rules.fights.front.staff import direct_troops
+from sim.rules.fights.turn import days_of
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER, WEEK
+from sim.rules.world.calendars import is_announced
 
 Kind = Literal["hold", "fall_back", "attack", "guard", "carry_on", "reserves", "offer", "accept", "forward", "rear", "home"]
 MOST_PLANS, CALL_UP = 3, 0.25

@@ -8,10 +8,10 @@ from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand
 from sim.game.view.calendar import Answer, Calendar, Odds
 from sim.game.view.calendar_indicators import describe_changes
 from sim.game.view.calendar_motions import describe_motion
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
+from sim.rules.vocab.number_format import percent
 from sim.scenario.models.calendars import BillEntry
-from sim.utils.translation import translate
-from sim.vocab.number_format import percent
+from sim.utils.language.translation import translate
 
 IDLE = ("visit:stay", "summit:nothing", "phone:wait")
 LEANING, NOTICED, MUCH = 0.6, 0.01, 0.1

@@ -14,10 +14,10 @@ from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import format_money, format_points
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
-from sim.utils.translation import translate
-from sim.vocab.cards import ASKED
+from sim.narration.names import sentence_case
+from sim.rules.vocab.cards import ASKED
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
 
 CHANGE = re.compile(r"(?<!\S)([+\N{MINUS SIGN}])(\d+)(?:[.,]\d+)*(?:\s%)?")
 """A signed figure in the description of an effect. One of two digits gets two arrows."""

@@ -13,10 +13,10 @@ from sim.game.view.calendar_indicators import describe_changes
 from sim.game.view.calendar_records import Consequence, Odds
 from sim.game.view.council import Council
 from sim.game.view.situation import format_indicator
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
-from sim.utils.translation import format_number, translate
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import format_number, translate
 
 WITHOUT_YOU = translatable((
     "Almost surely nobody goes", "Probably nobody goes", "It may pass without you", "It probably passes anyway",

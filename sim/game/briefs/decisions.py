@@ -10,13 +10,13 @@ from sim.game.session import Game
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.game.view.finances import Finances
-from sim.orders.dispatch import OpenDecision
-from sim.report.choices import option_index, scripted_choice
-from sim.report.names import sentence_case
-from sim.report.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
-from sim.utils.messages import translatable
-from sim.utils.translation import translate, translate_message, translate_plural
-from sim.vocab import kinds
+from sim.narration.choices import option_index, scripted_choice
+from sim.narration.names import sentence_case
+from sim.narration.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab import kinds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate, translate_message, translate_plural
 
 ASKS = translatable({
     "appeal": "Do you ask for help?", "vote": "How do you vote?", "contribute": "Do you send troops?",

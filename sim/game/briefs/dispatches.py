@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 from sim.game.battles.fight_day import FightDay
 from sim.game.briefs.war_reports import balance_words, cause_words, in_sentence, rounded
-from sim.report.names import sentence_case
-from sim.theatre.prospects import SPENT
-from sim.utils.translation import list_names, translate
-from sim.vocab.theatre import CHALLENGER, CONTESTED, HELD, HOLDER, RUNNING
+from sim.narration.names import sentence_case
+from sim.rules.fights.prospects import SPENT
+from sim.rules.vocab.theatre import CHALLENGER, CONTESTED, HELD, HOLDER, RUNNING
+from sim.utils.language.translation import list_names, translate
 
 LOW_WILL = 2.0 * SPENT
 """The will below which a side is reported to waver."""

@@ -4,7 +4,7 @@ from sim.game.briefs.records import Caption, Effect
 from sim.game.view.goal_effects import Bearings
 from sim.game.view.situation import describe_condition, goal_text
 from sim.scenario.models.name_index import Names
-from sim.utils.translation import translate
+from sim.utils.language.translation import translate
 
 
 def goal_effect(is_served: bool, language: str) -> Effect:

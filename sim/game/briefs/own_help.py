@@ -3,11 +3,11 @@
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Effect
 from sim.game.session import Game
-from sim.orders.dispatch import OpenDecision
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
-from sim.utils.translation import translate
-from sim.vocab import kinds
+from sim.narration.names import sentence_case
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab import kinds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
 
 NOT_ASKED, NOT_SENT, TOO_FEW, LAPSED = translatable((
     "{enemy} has invaded {state}, which has not asked {organisation} for troops.",

@@ -10,10 +10,10 @@ from sim.game.diplomacy.contingents import Contingent
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.relief import Offer, Relief
 from sim.game.view.situation import format_money
+from sim.rules.vocab.theatre import HOLDER
 from sim.utils.dates import format_date
-from sim.utils.messages import Message, translatable
-from sim.utils.translation import format_number, translate, translate_message
-from sim.vocab.theatre import HOLDER
+from sim.utils.language.messages import Message, translatable
+from sim.utils.language.translation import format_number, translate, translate_message
 
 DAY = Message("{d} {MMMM}", context="date")
 TITLES = translatable({

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator
 
-from sim.compiler import call
 from sim.game.briefs import wording
 from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Tone
@@ -11,14 +10,15 @@ from sim.game.diplomacy.motion_view import MotionFork, MotionReading, Voter
 from sim.game.forecasting.chapter_previews import help_before_and_after
 from sim.game.view.council import Council
 from sim.game.view.goal_effects import GoalEffects
-from sim.judgement.terms import can_block
-from sim.orders.prices import open_crisis_index, open_motion_index
-from sim.report.clause_phrases import ALLOWED
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
-from sim.utils.translation import translate, translate_message
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
+from sim.narration.clause_phrases import ALLOWED
+from sim.narration.names import sentence_case
+from sim.rules.compiler import call
+from sim.rules.judgement.terms import can_block
+from sim.rules.orders.prices import open_crisis_index, open_motion_index
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate, translate_message
 
 OFFER_STAGES: dict[str, tuple[str, Tone]] = {
     "offered": (translatable("No answer yet"), "gold"), "refused": (translatable("Refused"), "bad"),

@@ -11,13 +11,13 @@ from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.war_reports import in_sentence, rounded
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.fights import Fights
-from sim.report.names import sentence_case
-from sim.theatre.turn import REFUSED_OFFER
-from sim.utils.messages import translatable
-from sim.utils.translation import translate, translate_message, translate_plural
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.rules.fights.turn import REFUSED_OFFER
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate, translate_message, translate_plural
 
 HEADLINES = translatable({
     "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",

@@ -8,12 +8,12 @@ import numpy as np
 from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import FightDay
 from sim.game.battles.turning_points import TurningPoint
-from sim.theatre.axes import TOWN_KM
-from sim.theatre.prospects import SPENT
-from sim.utils.messages import translatable
-from sim.utils.translation import ENGLISH, translate
-from sim.vocab import theatre as words
-from sim.vocab.calendar import WEEK
+from sim.rules.fights.axes import TOWN_KM
+from sim.rules.fights.prospects import SPENT
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import WEEK
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import ENGLISH, translate
 
 CLEAR = 1.15
 """The least ratio of numbers, will or skill that counts as a cause."""

@@ -6,11 +6,11 @@ from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect, Reading
 from sim.game.view.fights import Fights
 from sim.game.view.wars import HEADINGS, WarForecast, Wars
-from sim.orders.troop_orders import theatre_of
-from sim.report.names import sentence_case
-from sim.utils.translation import translate, translate_message
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.translation import translate, translate_message
 
 NOTICED_POINTS = 1.0
 NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0

@@ -7,18 +7,18 @@ from math import log
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.briefs.records import Effect, Tone
 from sim.game.core.scripted_crises import plain_title
-from sim.judgement.terms import can_block
-from sim.report.law import rule_in_force
-from sim.report.names import instrument_words, sentence_case, state_in_sentence
+from sim.narration.law import rule_in_force
+from sim.narration.names import instrument_words, sentence_case, state_in_sentence
+from sim.rules.compiler import call
+from sim.rules.judgement.terms import can_block
+from sim.rules.vocab import kinds, law
+from sim.rules.vocab.number_format import percent
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import translatable
-from sim.utils.translation import list_names, translate
-from sim.vocab import kinds, law
-from sim.vocab.number_format import percent
-from sim.world.buffer import StateBuffer
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import list_names, translate
 
 BANDS = (0.07, 0.35, 0.65, 0.93)
 """The chances that divide the five words for odds."""

@@ -1,10 +1,10 @@
 """A government's card play: the monthly deal, the player's answers and the ministers' handling of the rest.
 
 Up to three cards are dealt on the first of a month. Ministers settle those that the player leaves. Every step is logged as an act
-(`sim.orders.card_actions`), so a replay reproduces the game.
+(`sim.rules.orders.card_actions`), so a replay reproduces the game.
 
 The way of an answer is `take`: `evaluation` checks it, the game's `record` logs its order and the act of paying for it, and on
-the day when it is due `resolution` logs its outcome. `sim.orders.card_actions.carry` applies each act to the world.
+the day when it is due `resolution` logs its outcome. `sim.rules.orders.card_actions.carry` applies each act to the world.
 """
 
 from sim.game.cards import dealing, previews, released_calls
@@ -17,13 +17,13 @@ from sim.game.cards.membership_feedback import WHO_COMES, seat_words
 from sim.game.cards.resolution import resolve_due_answers
 from sim.game.cards.subjects import asked_about
 from sim.game.core.position import next_month
-from sim.orders.card_actions import Act
-from sim.orders.dispatch import OpenDecision
-from sim.orders.edits import Refusal
-from sim.report.standoffs import is_reaction
+from sim.narration.standoffs import is_reaction
+from sim.rules.orders.card_actions import Act
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.edits import Refusal
+from sim.rules.vocab.cards import ASKED, asked_kind
+from sim.rules.world.buffer import StateBuffer
 from sim.utils.deprecation import Retired
-from sim.vocab.cards import ASKED, asked_kind
-from sim.world.buffer import StateBuffer
 
 
 class Cabinet(Advisers):

@@ -7,14 +7,14 @@ import numpy as np
 
 from sim.game.cards.government import Government
 from sim.game.diplomacy.available_orders import STRENGTH, Action, OrderCatalogue, answer_order
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import open_crisis_index, price_of_reward
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_crisis_index, price_of_reward
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import INITIATIVES, WHOM
 from sim.scenario.models.cards import OrderEntry
 from sim.scenario.models.effects import choice_in
-from sim.utils.messages import Message
-from sim.vocab import kinds
-from sim.vocab.cards import INITIATIVES, WHOM
+from sim.utils.language.messages import Message
 
 GIFT_MONTHS = 2.0
 """The most that a reward of unstated strength costs, in months of discretionary funds."""

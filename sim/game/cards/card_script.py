@@ -6,22 +6,22 @@ from itertools import islice, takewhile
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.cards.country_history import SeatHistory
 from sim.game.core.position import GamePosition
-from sim.orders.card_actions import Act
+from sim.rules.compiler import call
+from sim.rules.orders.card_actions import Act
+from sim.rules.script import opcodes
+from sim.rules.script.interpreter import truth
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import LEFT
+from sim.rules.world.law import value_of_clause
+from sim.rules.world.layout import Setting, World
 from sim.scenario.bytecode.compile_cards import PRESUMES, Deck, Key
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.errors import ScenarioError
 from sim.scenario.models.card_logic.card_events import hidden_event_id
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.script.interpreter import truth
-from sim.vocab import kinds
-from sim.vocab.cards import LEFT
-from sim.world.law import value_of_clause
-from sim.world.layout import Setting, World
 
 SPARE_ROWS = 4096
 """The rows reserved for cards whenever the instruction table has to grow."""

@@ -6,9 +6,9 @@ from typing import Any
 import numpy as np
 import yaml
 
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import World
 from sim.utils.fast_yaml import LOADER
-from sim.vocab import kinds
-from sim.world.layout import World
 
 DATA = Path(__file__).with_name("data")
 DECKS = ("decisions.yaml", "alliance.yaml", "neighbours.yaml", "home.yaml")

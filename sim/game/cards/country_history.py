@@ -7,10 +7,10 @@ import numpy as np
 
 from sim.game.cards.catalog import IN_TROUBLE, hottest
 from sim.game.core.position import GamePosition
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.world.layout import World
-from sim.world.rng import hash_id
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.world.layout import World
+from sim.rules.world.rng import hash_id
 
 OUT = (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED)
 """The events that end a membership."""
@@ -38,7 +38,7 @@ class Past(NamedTuple):
     left: bool = False
     """Whether it has left that alliance, and is not back."""
     fight: str = ""
-    """The status of a current or recent fight at home (`sim.vocab.cards.FIGHTS`), or ""."""
+    """The status of a current or recent fight at home (`sim.rules.vocab.cards.FIGHTS`), or ""."""
     lost: bool = False
     """Whether it has given up land or power in a fight."""
     sent: frozenset[str] = frozenset()

@@ -15,12 +15,12 @@ from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.meters import draw_for_cards
 from sim.game.cards.roles import Roles
 from sim.game.core.position import next_month
-from sim.orders.card_actions import KIND, Act
+from sim.rules.orders.card_actions import KIND, Act
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.cards import LEFT, WHOM
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.card_logic.card_conditions import SENT, split_condition
 from sim.scenario.models.cards import CardEntry
-from sim.vocab.calendar import NEVER
-from sim.vocab.cards import LEFT, WHOM
 
 HAND = 3
 """The most cards that are dealt in a month."""

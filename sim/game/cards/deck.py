@@ -5,9 +5,9 @@ from typing import NamedTuple
 from sim.game.cards.generic_cards import FoundCard, choice_cards, generic_cards
 from sim.game.cards.saved_cards import with_saved_cards
 from sim.game.core.bookmarks import Begun
+from sim.rules.vocab.cards import ASKED
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.schema import Scenario
-from sim.vocab.cards import ASKED
 
 
 class SeatDeck(NamedTuple):

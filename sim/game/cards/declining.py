@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from sim.game.cards.card_orders import decision_for
 from sim.game.cards.government import Government
 from sim.game.diplomacy.available_orders import answer_order
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import DECLINES
 from sim.scenario.models.cards import CardEntry, OrderEntry
-from sim.vocab import kinds
-from sim.vocab.cards import DECLINES
 
 
 def passed_over(card: CardEntry, answer: str) -> list[OrderEntry]:

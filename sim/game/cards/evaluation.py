@@ -15,13 +15,13 @@ from sim.game.cards.ledger import season_price
 from sim.game.cards.roles import Roles
 from sim.game.cards.subjects import possible_subjects
 from sim.game.core.finance_effects import cash_taken
-from sim.orders.card_actions import POINT, Act
-from sim.orders.dispatch import OpenDecision
+from sim.rules.orders.card_actions import POINT, Act
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab import calendars
+from sim.rules.vocab.cards import ASKED, INITIATIVES, LEFT
 from sim.scenario.bytecode.compile_cards import PRESUMES, TRIGGER
 from sim.scenario.models.cards import AnswerEntry, CardEntry, Price
-from sim.utils.messages import Message
-from sim.vocab import calendars
-from sim.vocab.cards import ASKED, INITIATIVES, LEFT
+from sim.utils.language.messages import Message
 
 MINISTERS = 0.6
 """The fraction of an answer's meter points and price that applies when ministers give it."""

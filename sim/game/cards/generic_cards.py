@@ -6,12 +6,12 @@ from typing import Annotated
 from pydantic import Field
 
 from sim.game.cards.catalog import DATA, DECKS, RESULTS, SEATS, TROUBLES
+from sim.rules.vocab.cards import ASKED, CAPITAL
 from sim.scenario.models.cards import AnswerEntry, CardEntry, LeaveEntry, OrderEntry, OutcomeEntry, SpeakerEntry
 from sim.scenario.models.common import Identifier, Text
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.translations import BuiltInTexts
-from sim.vocab.cards import ASKED, CAPITAL
 
 CHOICE = f"{ASKED}choose-"
 """The prefix of the card that presents a scenario's choice. The event's id follows."""

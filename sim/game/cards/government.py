@@ -5,9 +5,9 @@ from sim.game.cards.deck import plays_calendar
 from sim.game.cards.ledger import CardLog, Funds, Ledger
 from sim.game.cards.record import GameRecord
 from sim.game.core.finance_effects import holds_budget
-from sim.orders.dispatch import OpenDecision
+from sim.rules.orders.dispatch import OpenDecision
 from sim.scenario.bytecode.compile_cards import Spot
-from sim.utils.translation import translate_message
+from sim.utils.language.translation import translate_message
 
 
 class Government:

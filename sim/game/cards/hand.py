@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from sim.game.cards.catalog import NO_WEAR
 from sim.game.core.objectives import localised_text
-from sim.orders.card_actions import Act
+from sim.rules.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
 from sim.utils.deprecation import Retired

@@ -9,9 +9,9 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from sim.game.cards.catalog import NO_WEAR
-from sim.orders import card_actions
-from sim.orders.card_actions import Act
-from sim.orders.meter_readings import Meters
+from sim.rules.orders import card_actions
+from sim.rules.orders.card_actions import Act
+from sim.rules.orders.meter_readings import Meters
 from sim.scenario.models.bookmarks import AimEntry
 from sim.utils.deprecation import Retired
 

@@ -8,8 +8,6 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from sim.compiler import call
-from sim.dynamics.economy import influence_cap, monthly_budget
 from sim.game.cards.generic_cards import overtaken_text
 from sim.game.cards.ledger import ROUNDING, CardResult, Due, Fall, Funds, Ledger, Reached, Turn
 from sim.game.cards.meters import month_of
@@ -19,14 +17,16 @@ from sim.game.core.finance_effects import holds_budget
 from sim.game.core.goals import Goal
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.position import GamePosition
-from sim.orders import card_actions
-from sim.orders.card_actions import Act
-from sim.orders.meter_readings import Meters, read_meters
-from sim.orders.prices import free_influence, free_money
+from sim.rules.compiler import call
+from sim.rules.dynamics.economy import influence_cap, monthly_budget
+from sim.rules.orders import card_actions
+from sim.rules.orders.card_actions import Act
+from sim.rules.orders.meter_readings import Meters, read_meters
+from sim.rules.orders.prices import free_influence, free_money
+from sim.rules.vocab import history
+from sim.rules.vocab.cards import ASKED, LEFT, LEVELS
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.cards import CardEntry
-from sim.vocab import history
-from sim.vocab.cards import ASKED, LEFT, LEVELS
-from sim.world.buffer import StateBuffer
 
 LEAST_BUDGET = 0.001
 """Million USD. It keeps the unit of money positive for a state without a GDP."""

@@ -8,18 +8,18 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.cards.generic_cards import who_comes_words
 from sim.game.cards.government import Government
 from sim.game.cards.subjects import feared_by
 from sim.game.core.objectives import localised_text
 from sim.game.core.position import GamePosition
 from sim.game.forecasting.rollouts import Rollouts
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import DAYS_IN_YEAR, NEVER, WEEK
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.pools import open_crisis
 from sim.utils.placeholders import fill_placeholders
-from sim.vocab import kinds
-from sim.vocab.calendar import DAYS_IN_YEAR, NEVER, WEEK
-from sim.world.buffer import StateBuffer
-from sim.world.pools import open_crisis
 
 WHO_COMES = "who_comes"
 """The placeholder of the likelihood of help."""

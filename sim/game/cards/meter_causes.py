@@ -5,8 +5,8 @@ from weakref import WeakKeyDictionary
 from sim.game.cards.government import Government
 from sim.game.core.meters import UNEXPLAINED, Cause, Explanation, causes_of_change, explain_meters
 from sim.game.core.monthly_samples import Sample
-from sim.orders.meter_readings import Meters
-from sim.vocab.cards import LEVELS
+from sim.rules.orders.meter_readings import Meters
+from sim.rules.vocab.cards import LEVELS
 
 SAME = 1e-6
 

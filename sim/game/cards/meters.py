@@ -5,7 +5,7 @@ from datetime import date
 
 import numpy as np
 
-from sim.world.rng import hash_id, uniform_for_card, uniforms_for_cards
+from sim.rules.world.rng import hash_id, uniform_for_card, uniforms_for_cards
 
 
 def month_of(today: date) -> int:

@@ -6,8 +6,6 @@ from functools import partial
 
 import numpy as np
 
-from sim.compiler import call
-from sim.dynamics.diplomacy import apply_due_initiatives
 from sim.game.cards.card_orders import order_of, urgency
 from sim.game.cards.catalog import REACTION, WORD
 from sim.game.cards.declining import declines_appeal
@@ -19,23 +17,25 @@ from sim.game.core.finance_effects import after_follow_ups, choice_follow_ups, d
 from sim.game.core.forks import give_order
 from sim.game.core.objectives import localised_text
 from sim.game.diplomacy.deal_view import deal_at
-from sim.orders.card_actions import Act, carry
-from sim.orders.dispatch import OpenDecision
-from sim.orders.meter_readings import read_meters
-from sim.orders.order_log import Desk, Orders
-from sim.report.choices import option_index, scripted_choice
-from sim.report.effects import effects_in_words
-from sim.report.names import sentence_case
-from sim.report.phrases import with_article
-from sim.report.standoffs import REACTION_MEANINGS, read_relief
+from sim.narration.choices import option_index, scripted_choice
+from sim.narration.effects import effects_in_words
+from sim.narration.names import sentence_case
+from sim.narration.phrases import with_article
+from sim.narration.standoffs import REACTION_MEANINGS, read_relief
+from sim.rules.compiler import call
+from sim.rules.dynamics.diplomacy import apply_due_initiatives
+from sim.rules.orders.card_actions import Act, carry
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.meter_readings import read_meters
+from sim.rules.orders.order_log import Desk, Orders
+from sim.rules.script.effects import apply_effects
+from sim.rules.vocab.cards import ASKED, BASE, WHOM, asked_kind
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.bytecode.compile_cards import spot_of
 from sim.scenario.models.cards import CardEntry, SpeakerEntry
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.world import Cancel
-from sim.script.effects import apply_effects
-from sim.utils.messages import Message
-from sim.vocab.cards import ASKED, BASE, WHOM, asked_kind
-from sim.world.buffer import StateBuffer
+from sim.utils.language.messages import Message
 
 Moves = tuple[float, float, float]
 

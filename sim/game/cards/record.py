@@ -22,11 +22,11 @@ from sim.game.core.monthly_samples import Sample
 from sim.game.core.position import GamePosition
 from sim.game.core.replay_check import replays
 from sim.game.core.setup import GameStart
-from sim.orders.card_actions import Act
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.orders.order_log import Desk, Orders
-from sim.world.buffer import StateBuffer
+from sim.rules.orders.card_actions import Act
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.orders.order_log import Desk, Orders
+from sim.rules.world.buffer import StateBuffer
 
 
 class GameRecord(GamePosition):

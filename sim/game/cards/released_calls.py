@@ -9,11 +9,11 @@ from sim.game.cards.membership_feedback import seat_words
 from sim.game.cards.previews import world_after_answer
 from sim.game.forecasting.goal_chances import BRANCHES, GoalOdds
 from sim.game.forecasting.rollouts import Rollouts
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
 from sim.scenario.models.cards import CardEntry
 from sim.utils.deprecation import warn_deprecated
-from sim.utils.messages import Message
+from sim.utils.language.messages import Message
 
 NO_OUTLOOK = "dealing needs no forecast; use `game.foresight.goal_odds`"
 

@@ -3,7 +3,7 @@
 from sim.game.cards.government import Government
 from sim.game.cards.ledger import Due
 from sim.game.cards.meters import unit
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 COUNCIL_TAKES = 45
 """Days after which an appeal without a council decision is dropped, because the crisis ended first."""

@@ -1,13 +1,13 @@
-"""Find the states that fill a card's role (`sim.vocab.cards.ROLES`) today, the best fit first."""
+"""Find the states that fill a card's role (`sim.rules.vocab.cards.ROLES`) today, the best fit first."""
 
 from collections.abc import Callable
 
 import numpy as np
 
 from sim.game.cards.catalog import IN_TROUBLE
-from sim.vocab import kinds
-from sim.vocab.cards import ROLES
-from sim.world.layout import Setting, World
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import ROLES
+from sim.rules.world.layout import Setting, World
 
 PRESSED = -0.05
 """The pressure at which a government notices it."""

@@ -8,10 +8,10 @@ from sim.game.core.branch import GameBranch
 from sim.game.core.goals import Goal, recorded, score_of
 from sim.game.core.position import GamePosition
 from sim.game.core.standings import Standing, Standings
-from sim.orders.meter_readings import read_meters
+from sim.rules.orders.meter_readings import read_meters
+from sim.rules.world.layout import World
 from sim.scenario.evaluate import read_array
 from sim.scenario.models.readings import first_ending
-from sim.world.layout import World
 
 
 def read_recorded_goals(ledger: Ledger, state: str) -> tuple[Goal, ...]:

@@ -11,13 +11,13 @@ from sim.game.core.objectives import localised_text
 from sim.game.core.position import GamePosition
 from sim.game.core.protocols import Played
 from sim.game.core.scripted_crises import plain_title
-from sim.orders.dispatch import OpenDecision
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import CAPITAL, EDGE, ROLES, WHOM
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.battlefields import distance_degrees
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.schema import StateEntry
-from sim.vocab import kinds
-from sim.vocab.cards import CAPITAL, EDGE, ROLES, WHOM
 
 
 def possible_subjects(cabinet: Government, name: str, roles: Roles | None = None) -> list[str]:

@@ -1,9 +1,9 @@
 """What a vote on help means for a government's own money."""
 
-from sim.compiler import call
 from sim.game.cards.government import Government
-from sim.vocab import kinds
-from sim.world.aid_costs import aid_needed, part_of_bill
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds
+from sim.rules.world.aid_costs import aid_needed, part_of_bill
 
 
 def is_on_help(instrument: str) -> bool:

@@ -9,17 +9,17 @@ from datetime import date
 from typing import Any
 
 from sim.game.core.scripted_crises import ScriptedCrisis, plain_title, scripted_crises
-from sim.report.names import sentence_case, state_in_sentence
-from sim.report.script import WITHOUT_FIGHT
+from sim.narration.names import sentence_case, state_in_sentence
+from sim.narration.script import WITHOUT_FIGHT
+from sim.rules.vocab import kinds
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.bookmarks import ADDED_CRISIS, BookmarkEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.short_text import LINE_LETTERS, SAID_LETTERS, STORY_LETTERS
 from sim.scenario.own_entries import own_entries, written_paths
-from sim.utils.messages import translatable
-from sim.utils.translation import languages, names_in, translate
-from sim.vocab import kinds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import languages, names_in, translate
 
 DAYS = 120
 """How long its shortest game lasts. Most fights are over by then."""

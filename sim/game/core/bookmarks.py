@@ -4,12 +4,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
 
-from sim.history.late_start import past_of
-from sim.history.replay_record import as_recorded
 from sim.scenario.build import Start
 from sim.scenario.models.bookmarks import BookmarkEntry, SeatStart
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.schema import Scenario
+from sim.scenario.record.late_start import past_of
+from sim.scenario.record.replay_record import as_recorded
 
 HOUR, EVENING, CAMPAIGN = "hour", "evening", "campaign"
 LENGTHS = (HOUR, EVENING, CAMPAIGN)

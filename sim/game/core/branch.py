@@ -13,9 +13,9 @@ from typing import Any, Literal, NamedTuple
 
 import numpy as np
 
-from sim.engine.run import Ruling
 from sim.game.core.monthly_samples import Sample
 from sim.game.core.standings import Standings
+from sim.rules.engine.run import Ruling
 
 RECENT = 24 * 31
 """Days for which a large world state keeps its monthly checkpoints."""

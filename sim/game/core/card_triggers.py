@@ -5,10 +5,10 @@ The world state holds all that they remember, so saves and earlier days need not
 
 import numpy as np
 
+from sim.rules.world.layout import World
 from sim.scenario.models.card_logic.card_events import trigger_event_id
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.world.layout import World
 
 
 class CardTriggers:

@@ -5,14 +5,14 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
-from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
+from sim.rules.compiler import call
+from sim.rules.fights.commands import obey
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.theatre.commands import obey
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 
 class CommandPrice(NamedTuple):

@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.report.sentences import EventContext, Row, format_event
+from sim.narration.sentences import EventContext, Row, format_event
+from sim.rules.script.opcodes import DISSOLVE, END_GAME, MERGE, SPLIT
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import Setting, World
 from sim.scenario.models.name_index import Names
-from sim.script.opcodes import DISSOLVE, END_GAME, MERGE, SPLIT
-from sim.vocab import kinds
-from sim.world.layout import Setting, World
 
 
 class Ending(NamedTuple):

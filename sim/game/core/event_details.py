@@ -8,14 +8,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import numpy as np
 
-from sim.report.events import ChronicleEvent, event_from_row
-from sim.report.motions import asked_words
-from sim.report.narrator import Narrator
-from sim.report.ruling_view import RulingView
-from sim.report.script import WITHOUT_FIGHT
+from sim.narration.events import ChronicleEvent, event_from_row
+from sim.narration.motions import asked_words
+from sim.narration.narrator import Narrator
+from sim.narration.ruling_view import RulingView
+from sim.narration.script import WITHOUT_FIGHT
+from sim.rules.vocab import kinds
+from sim.rules.vocab.events import EVENTS
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
-from sim.vocab.events import EVENTS
 
 CRISIS_OPENED, CRISIS_ENDED = EVENTS[kinds.E_CRISIS_OPENED].name, EVENTS[kinds.E_CRISIS_ENDED].name
 

@@ -3,9 +3,9 @@
 from datetime import date
 from typing import NamedTuple
 
-from sim.utils.messages import Message
-from sim.vocab import kinds
-from sim.world.layout import World
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import World
+from sim.utils.language.messages import Message
 
 CAPACITIES = {
     kinds.FULL_CRISES: ("crises", Message("Too many crises were open at once.")),

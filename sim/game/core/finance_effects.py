@@ -5,16 +5,16 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
-from sim.orders.dispatch import OpenDecision
-from sim.report.effects import fixed_rows, takes_cash
+from sim.narration.effects import fixed_rows, takes_cash
+from sim.rules.compiler import call
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.script.effects import apply_effects
+from sim.rules.script.follow_ups import fire_follow_ups
+from sim.rules.world.budgets import support_of, takes_part
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.script.effects import apply_effects
-from sim.script.follow_ups import fire_follow_ups
-from sim.utils.messages import Message, join_messages
-from sim.world.budgets import support_of, takes_part
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.utils.language.messages import Message, join_messages
 
 
 class Effect(NamedTuple):

@@ -4,12 +4,12 @@ from collections.abc import Iterable
 
 import numpy as np
 
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.orders.order_log import Desk, OrderRefused, Orders
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.orders.order_log import Desk, OrderRefused, Orders
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 
 def give_order(desk: Desk, order: Order) -> Refusal | None:

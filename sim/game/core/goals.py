@@ -1,4 +1,4 @@
-"""A state's goals in a game and the score that follows from them. The engine judges them (`sim.script.goals`)."""
+"""A state's goals in a game and the score that follows from them. The engine judges them (`sim.rules.script.goals`)."""
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -8,13 +8,13 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.game.core.bookmarks import EVENING, FIRST_DAY, HOUR, bookmarks_of, last_day
+from sim.rules.script.goals import ENOUGH, SHORTEST_ROUND, begin_goals, goal_values
+from sim.rules.vocab import goals
+from sim.rules.world.layout import Setting, World
 from sim.scenario.models.goals import GoalSource, goals_of
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.objectives import GoalEntry
 from sim.scenario.models.schema import Scenario
-from sim.script.goals import ENOUGH, SHORTEST_ROUND, begin_goals, goal_values
-from sim.vocab import goals
-from sim.world.layout import Setting, World
 
 Texts = Mapping[Any, str]
 """A text by language."""

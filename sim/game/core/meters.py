@@ -8,17 +8,17 @@ import math
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.core.trust_ledger import TrustLedger, trust_ledger
-from sim.living import meters
-from sim.living.governments import chance_at_home, discontent, disorder, fitted_log_odds, has_conflict
-from sim.living.successions import election_defeat_chance
-from sim.orders.meter_readings import read_meters
+from sim.rules.compiler import call
+from sim.rules.living_history import meters
+from sim.rules.living_history.governments import chance_at_home, discontent, disorder, fitted_log_odds, has_conflict
+from sim.rules.living_history.successions import election_defeat_chance
+from sim.rules.orders.meter_readings import read_meters
+from sim.rules.vocab import history, kinds
+from sim.rules.vocab.cards import LEVELS
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting, World
 from sim.scenario.models.name_index import Names
-from sim.vocab import history, kinds
-from sim.vocab.cards import LEVELS
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting, World
 
 Term = tuple[str, str]
 """A kind of cause (`Cause.sort`) and what it is about."""

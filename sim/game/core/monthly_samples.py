@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.branches import note_states
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.cards import LEVELS
-from sim.world.layout import World
+from sim.rules.engine.branches import note_states
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.cards import LEVELS
+from sim.rules.world.layout import World
 
 STATE_COLUMNS = (
     "stability", "readiness", "influence", "treasury", "legitimacy", "reputation", "boldness", "engaged", "protest",
@@ -17,7 +17,7 @@ STATE_COLUMNS = (
 )  # fmt: skip
 JUDGED_COLUMNS = ("pressed", "standing", "at_hand")
 """Derived per-state values: the intensity of its worst open crisis, the mean affinity towards it among members of the
-organisation in focus, and how far its influence and money cover likely needs (`sim.engine.branches`).
+organisation in focus, and how far its influence and money cover likely needs (`sim.rules.engine.branches`).
 """
 SEAT_COLUMNS = ("opinion", "grievance", "status", "arrears")
 """Fields of each state's membership in the organisation in focus."""

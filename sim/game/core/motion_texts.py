@@ -8,11 +8,11 @@ from collections.abc import Sequence
 import numpy as np
 
 from sim.game.core.objectives import localised_text
+from sim.rules.vocab import kinds
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.effects.organisations import Propose
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
 
 
 def written_motion(scenario: Scenario, names: Names, told: Sequence[np.record], motion: np.record, tabled: int) -> str:

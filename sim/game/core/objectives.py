@@ -6,8 +6,8 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.scenario.models.schema import Scenario
-from sim.utils.alphabet import ALPHABET
-from sim.utils.translation import get_language, names_in
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.translation import get_language, names_in
 
 
 class Objective(NamedTuple):

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping
 
-from sim.orders.order_log import NameLookup
+from sim.rules.orders.order_log import NameLookup
 
 PERSON = "person"
 JUDGEMENT, OBJECTIVES, LOOK_AHEAD = "judgement", "objectives", "look-ahead"

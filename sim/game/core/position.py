@@ -10,18 +10,18 @@ from typing import Any, TypeVar, final
 
 import numpy as np
 
-from sim.engine.run import Run, drain
 from sim.game.core.branch import GameBranch, Keyframe
 from sim.game.core.end_condition import Ending, can_end, end_of_states, ending_of
 from sim.game.core.failure import Failure, failure_of
 from sim.game.core.setup import GameStart
 from sim.game.core.standings import Standing, Standings
-from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.orders.meter_readings import Meters, read_meters
+from sim.rules.engine.run import Run, drain
+from sim.rules.orders.dispatch import OpenDecision, open_decisions
+from sim.rules.orders.meter_readings import Meters, read_meters
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendars import CLOSED
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
-from sim.vocab.calendars import CLOSED
-from sim.world.buffer import StateBuffer
 
 T = TypeVar("T")
 

@@ -4,13 +4,13 @@ from typing import Any, Protocol
 
 from sim.game.core.branch import GameBranch
 from sim.game.core.setup import GameStart, Setup
-from sim.orders.dispatch import OpenDecision
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 
 class Played(Protocol):

@@ -6,14 +6,14 @@ months as they were. So the stretch between two checkpoints is simulated on a co
 
 import numpy as np
 
-from sim.engine.day import OF_NOBODY, TO_BE_DRAINED, simulate_until
-from sim.engine.run import drain
 from sim.game.core.branch import GameBranch, Keyframe
-from sim.orders.card_actions import Cards
-from sim.orders.order_log import Desk, Orders
+from sim.rules.engine.day import OF_NOBODY, TO_BE_DRAINED, simulate_until
+from sim.rules.engine.run import drain
+from sim.rules.orders.card_actions import Cards
+from sim.rules.orders.order_log import Desk, Orders
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 DERIVED_TABLES = ("retention", "due_checks", "bands", "computed", "scratch")
 """Caches that follow from the other tables and the rules. They are reset when a save is opened under other rules."""

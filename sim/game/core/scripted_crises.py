@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from sim.report.names import sentence_case, state_in_sentence
+from sim.narration.names import sentence_case, state_in_sentence
+from sim.rules.vocab import kinds
 from sim.scenario.models.battlefields import attacker_of, is_against_government
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional
@@ -12,8 +13,7 @@ from sim.scenario.models.effects.crises import War
 from sim.scenario.models.effects.operands import listed
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.utils.translation import translate
-from sim.vocab import kinds
+from sim.utils.language.translation import translate
 
 
 class ScriptedCrisis(NamedTuple):

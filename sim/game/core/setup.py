@@ -7,13 +7,15 @@ from functools import cached_property, lru_cache
 
 import numpy as np
 
-from sim.engine.day import OF_NOBODY, simulate_until
 from sim.game.core.added_crisis import added_crisis, added_crisis_overrides
 from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
 from sim.game.core.card_triggers import CardTriggers
 from sim.game.core.goals import GoalBook
 from sim.game.core.players import PERSON, Seats
-from sim.history.late_start import build_at_start
+from sim.rules.calendars.schedule import take_due_steps
+from sim.rules.engine.day import OF_NOBODY, simulate_until
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.build import Start
 from sim.scenario.load import load, load_saved
 from sim.scenario.merging.resolve import accepting_later_effects
@@ -22,10 +24,8 @@ from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.text_files import decoded
+from sim.scenario.record.late_start import build_at_start
 from sim.scenario.watched_files import WatchedFiles
-from sim.summits.schedule import take_due_steps
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 OWN_FILES = {"include", "extends", "remove", "replace"}
 """Scenario keys that refer to other files, which a merged scenario does not need."""
@@ -74,7 +74,7 @@ def _overrides_of(setup: Setup) -> tuple[str, ...]:
 
 
 class GameStart:
-    """A game's initial state: the scenario's, with the human-controlled states marked (`sim.engine.run.InitialState`)."""
+    """A game's initial state: the scenario's, with the human-controlled states marked (`sim.rules.engine.run.InitialState`)."""
 
     def __init__(self, setup: Setup, start: Start | None = None, begun: Begun | None = None) -> None:
         """Load and build the scenario, unless `start` is given.

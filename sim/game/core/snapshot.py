@@ -4,14 +4,14 @@ from datetime import date
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.core.monthly_samples import are_in
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.crises.rapid_force import standing_force
+from sim.rules.world.layout import Setting, World
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer
-from sim.world.crises.rapid_force import standing_force
-from sim.world.layout import Setting, World
 
 
 class Snapshot:
@@ -33,7 +33,7 @@ class Snapshot:
         return date.fromordinal(self.day)
 
     def state(self, column: str, code: str) -> float:
-        """Return a field of the state with the id `code` (`sim.world.tables.polity.STATES`)."""
+        """Return a field of the state with the id `code` (`sim.rules.world.tables.polity.STATES`)."""
         return self.world.states[column][self.names.state(code)].item()
 
     def seat(self, column: str, code: str, organisation: str | None = None) -> float:

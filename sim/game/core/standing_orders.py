@@ -4,7 +4,7 @@ from typing import Any
 
 from sim.game.core.position import GamePosition
 from sim.game.core.protocols import Played
-from sim.orders.troop_orders import theatre_of
+from sim.rules.orders.troop_orders import theatre_of
 
 HANDED_OVER, TAKEN_OVER = "staff", "lead"
 """The orders that delegate a fight to the General Staff and take back command."""

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from sim.game.core.goals import Goal
-from sim.orders.meter_readings import Meters
+from sim.rules.orders.meter_readings import Meters
 
 
 class Progress(NamedTuple):

@@ -4,13 +4,13 @@ import re
 from datetime import date
 from typing import NamedTuple
 
+from sim.rules.world.layout import World
 from sim.scenario.build import Start
 from sim.scenario.bytecode.expressions import is_condition
 from sim.scenario.evaluate import Expression, read_out
 from sim.scenario.models.common import Text
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.endings import IndicatorEntry
-from sim.world.layout import World
 
 
 class NamedEnding(NamedTuple):

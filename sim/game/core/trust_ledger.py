@@ -3,18 +3,24 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from sim.compiler import call
-from sim.judgement.headcount import expected, has_a_say
-from sim.judgement.terms import can_block
-from sim.living.deterrence import chance_of_any_force, chance_of_lead, chance_of_troops, chance_of_vote, imagine_usual_attack
-from sim.living.meters import assumed_attacker, help_chance
+from sim.rules.compiler import call
+from sim.rules.judgement.headcount import expected, has_a_say
+from sim.rules.judgement.terms import can_block
+from sim.rules.living_history.deterrence import (
+    chance_of_any_force,
+    chance_of_lead,
+    chance_of_troops,
+    chance_of_vote,
+    imagine_usual_attack,
+)
+from sim.rules.living_history.meters import assumed_attacker, help_chance
+from sim.rules.vocab import kinds, law
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.disputes import dispute_between
+from sim.rules.world.layout import Setting, World
+from sim.rules.world.pools import IMAGINED
+from sim.rules.world.queries import appeal_organisation
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds, law
-from sim.world.buffer import StateBuffer
-from sim.world.disputes import dispute_between
-from sim.world.layout import Setting, World
-from sim.world.pools import IMAGINED
-from sim.world.queries import appeal_organisation
 
 
 class AllyAccount(NamedTuple):

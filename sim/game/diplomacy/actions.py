@@ -3,12 +3,12 @@
 from typing import NamedTuple
 
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, available_orders
-from sim.orders.edits import Refusal
+from sim.rules.orders.edits import Refusal
+from sim.rules.vocab import kinds, law
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.law import CLAUSE, CLAUSES, clause_name
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds, law
-from sim.world.buffer import StateBuffer
-from sim.world.law import CLAUSE, CLAUSES, clause_name
-from sim.world.layout import Setting
 
 
 class AmendableClause(NamedTuple):

@@ -11,20 +11,20 @@ import numpy as np
 
 from sim.game.core.snapshot import Snapshot
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, Price, answer_order, influence_price
-from sim.orders.dispatch import OpenDecision, open_decisions
-from sim.orders.order import Order
-from sim.orders.prices import free_influence
-from sim.report.choices import option_index, scripted_choice
-from sim.report.motions import describe_motion
-from sim.report.names import display_name, format_short_date
-from sim.report.standoffs import REACTIONS, is_reaction
+from sim.narration.choices import option_index, scripted_choice
+from sim.narration.motions import describe_motion
+from sim.narration.names import display_name, format_short_date
+from sim.narration.standoffs import REACTIONS, is_reaction
+from sim.rules.orders.dispatch import OpenDecision, open_decisions
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import free_influence
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.law import procedure_clause
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
-from sim.world.buffer import StateBuffer
-from sim.world.law import procedure_clause
-from sim.world.layout import Setting
+from sim.utils.language.messages import Message
 
 LONGEST = 6
 """The maximum number of matters per month."""

@@ -2,7 +2,7 @@
 
 `OrderCatalogue` is the one place that builds and prices them. `available_orders` lists them all at their default amounts; the
 agenda, the levers on a motion and the AI select from the catalogue with amounts of their own. Legality comes from
-`sim.orders.initiatives`: each entry goes through the same side-effect-free checks as an order.
+`sim.rules.orders.initiatives`: each entry goes through the same side-effect-free checks as an order.
 """
 
 import math
@@ -12,18 +12,18 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.game.diplomacy.crisis_status import are_fighting, commands
-from sim.orders.dispatch import OpenDecision, malformed
-from sim.orders.edits import Refusal
-from sim.orders.initiatives import CHECKS, OPTIONS, Ask
-from sim.orders.order import Order
-from sim.orders.prices import affordable_reward, free_money, price_of_reward
-from sim.orders.visits import read_needs_visit
-from sim.report.names import display_name
+from sim.narration.names import display_name
+from sim.rules.orders.dispatch import OpenDecision, malformed
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.initiatives import CHECKS, OPTIONS, Ask
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import affordable_reward, free_money, price_of_reward
+from sim.rules.orders.visits import read_needs_visit
+from sim.rules.vocab import kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message, list_messages
-from sim.vocab import kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.utils.language.messages import Message, list_messages
 
 STRENGTH = 0.4
 """The default strength of a reward or pressure. A dialog may choose any value in (0, 1]."""

@@ -1,6 +1,5 @@
 """The methods with which a game shows wants, offers, deals and the motions that a state can table."""
 
-from sim.engine import quotes
 from sim.game.core.position import GamePosition
 from sim.game.diplomacy import deal_view
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, influence_price
@@ -8,14 +7,15 @@ from sim.game.diplomacy.deal_view import Deal, Promise, Want
 from sim.game.diplomacy.motion_view import Aims
 from sim.game.diplomacy.offers import Offer, OfferDesk
 from sim.game.diplomacy.tabling import clause_motions
-from sim.orders.order import Order
-from sim.report.deals import BUSINESS
-from sim.report.names import describe_clause
-from sim.utils.translation import translate
-from sim.vocab import deals as terms
-from sim.vocab import kinds
-from sim.world.business import RULE_CLAUSES
-from sim.world.law import FIRST_DECLARED
+from sim.narration.deals import BUSINESS
+from sim.narration.names import describe_clause
+from sim.rules.engine import quotes
+from sim.rules.orders.order import Order
+from sim.rules.vocab import deals as terms
+from sim.rules.vocab import kinds
+from sim.rules.world.business import RULE_CLAUSES
+from sim.rules.world.law import FIRST_DECLARED
+from sim.utils.language.translation import translate
 
 SIDES = {"yes": terms.YES, "no": terms.NO}
 

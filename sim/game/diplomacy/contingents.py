@@ -6,20 +6,20 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
-from sim.dynamics.voyages import troops_carried
 from sim.game.core.position import GamePosition
-from sim.judgement.contribution import willingness
-from sim.orders.contingent_orders import check_arrangement, force_being_raised
-from sim.orders.initiatives import Ask
-from sim.orders.order import Order
-from sim.utils.messages import Message
-from sim.vocab import contingents as words
-from sim.vocab import kinds
-from sim.world.journeys import days_to_first_echelon, days_to_half_strength, garrison, is_available, journey, origin_of
-from sim.world.layout import Setting, World
-from sim.world.lift import quickest_route
-from sim.world.routes import closed_airspace
+from sim.rules.compiler import call
+from sim.rules.dynamics.voyages import troops_carried
+from sim.rules.judgement.contribution import willingness
+from sim.rules.orders.contingent_orders import check_arrangement, force_being_raised
+from sim.rules.orders.initiatives import Ask
+from sim.rules.orders.order import Order
+from sim.rules.vocab import contingents as words
+from sim.rules.vocab import kinds
+from sim.rules.world.journeys import days_to_first_echelon, days_to_half_strength, garrison, is_available, journey, origin_of
+from sim.rules.world.layout import Setting, World
+from sim.rules.world.lift import quickest_route
+from sim.rules.world.routes import closed_airspace
+from sim.utils.language.messages import Message
 
 CAVEAT_TITLES = {"no_caveat": Message("No caveat"), "guard_only": Message("Guard only"), "no_combat": Message("No combat")}
 

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from sim.orders.order import Order
-from sim.orders.troop_orders import commands_of, packed, side_of
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import commands_of, packed, side_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.world.buffer import StateBuffer
+from sim.utils.language.messages import Message
 
 
 def are_fighting(space: StateBuffer, one: int, other: int) -> bool:

@@ -5,16 +5,16 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine import quotes
-from sim.orders.prices import open_motion_index
-from sim.report.deals import DEAL_SENTENCES, WARNING, payment_words, term_words
-from sim.report.motions import describe_motion
-from sim.report.names import describe_clause
+from sim.narration.deals import DEAL_SENTENCES, WARNING, payment_words, term_words
+from sim.narration.motions import describe_motion
+from sim.narration.names import describe_clause
+from sim.rules.engine import quotes
+from sim.rules.orders.prices import open_motion_index
+from sim.rules.vocab import deals, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.utils.translation import translate
-from sim.vocab import deals, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.utils.language.translation import translate
 
 WANTS_SHOWN = 2
 

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from sim.game.core.finance_effects import members_of
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, Price
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.vocab import finance
+from sim.rules.world.campaigns.garrison_orders import garrison_bill, garrison_obstacle
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
-from sim.vocab import finance
-from sim.world.campaigns.garrison_orders import garrison_bill, garrison_obstacle
+from sim.utils.language.messages import Message
 
 LABELS = {
     "pay_first": Message("pay first: {}"),

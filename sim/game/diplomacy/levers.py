@@ -11,17 +11,17 @@ import numpy as np
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import POSTPONED_BY, SANCTIONS, OrderCatalogue, pressure_cost
 from sim.game.diplomacy.motion_view import Aims, MotionFork
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.orders.order_log import OrderRefused
-from sim.orders.prices import REWARD_STEP
-from sim.report.claims import motive_name
+from sim.narration.claims import motive_name
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.orders.order_log import OrderRefused
+from sim.rules.orders.prices import REWARD_STEP
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.utils.language.messages import Message
 
 DRAWS = 1000
 """Vote samples per lever. With common random numbers, gains are more precise than the probabilities themselves."""

@@ -4,11 +4,11 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine import motions
 from sim.game.diplomacy.motion_view import MotionFork
+from sim.rules.engine import motions
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 
 class Task(NamedTuple):

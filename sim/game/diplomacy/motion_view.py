@@ -10,23 +10,23 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.bargaining.bidding import bid_for_votes
-from sim.charter.council import bind_voters
-from sim.compiler import call
-from sim.engine import motions
-from sim.judgement.vote import note_position
-from sim.orders.edits import Refusal
-from sim.orders.prices import open_crisis_index, open_motion_index
-from sim.report.claims import Claim, motive_name, read_claim
-from sim.report.law import RuleInForce, rule_in_force
-from sim.report.motions import describe_motion
-from sim.report.positions.motives import AIMS
-from sim.report.positions.reasons import Parties, reason_for
-from sim.report.rulings import weight_of_aims
+from sim.narration.claims import Claim, motive_name, read_claim
+from sim.narration.law import RuleInForce, rule_in_force
+from sim.narration.motions import describe_motion
+from sim.narration.positions.motives import AIMS
+from sim.narration.positions.reasons import Parties, reason_for
+from sim.narration.rulings import weight_of_aims
+from sim.rules.bargaining.bidding import bid_for_votes
+from sim.rules.charter.council import bind_voters
+from sim.rules.compiler import call
+from sim.rules.engine import motions
+from sim.rules.judgement.vote import note_position
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.prices import open_crisis_index, open_motion_index
+from sim.rules.vocab import kinds, law
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds, law
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 Aims = np.ndarray
 """`aims[state, choice]`: the probability that a state's goals determine this vote. The remainder goes to the decision model."""

@@ -9,20 +9,20 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine import quotes
 from sim.game.diplomacy.deal_view import motion_index, motives_of, sides_of
 from sim.game.diplomacy.motion_view import Aims, MotionFork
-from sim.orders import deal_orders
-from sim.orders.ask import Ask, check_whom
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.orders.prices import free_money
-from sim.orders.visits import check_no_calendar
+from sim.rules.engine import quotes
+from sim.rules.orders import deal_orders
+from sim.rules.orders.ask import Ask, check_whom
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import free_money
+from sim.rules.orders.visits import check_no_calendar
+from sim.rules.vocab import deals, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
-from sim.vocab import deals, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.utils.language.messages import Message
 
 DRAWS = 1000
 """Vote samples per offer. With common random numbers, gains are more precise than the probabilities themselves."""
@@ -174,7 +174,7 @@ class OfferDesk:
     def acceptance(self, ask: Ask, probability: float) -> float:
         """Return the chance that an offer is accepted, given the refusals of offers that share its reservation price.
 
-        That price is fixed for a motion, and otherwise for a year (`sim.bargaining.offers.accepts`).
+        That price is fixed for a motion, and otherwise for a year (`sim.rules.bargaining.offers.accepts`).
         """
         world, get, (buyer, seller) = self.space.world, deals.EXCHANGES[ask.option][1], deal_orders.parties(ask)
         rows, asked = world.deals, world.promises[:, deals.GET]

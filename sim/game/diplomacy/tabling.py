@@ -3,22 +3,22 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from sim.engine import motions
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue
 from sim.game.diplomacy.motion_view import MotionFork
-from sim.orders.order import Order
-from sim.orders.order_log import OrderRefused
-from sim.report.names import describe_clause
+from sim.narration.names import describe_clause
+from sim.rules.engine import motions
+from sim.rules.orders.order import Order
+from sim.rules.orders.order_log import OrderRefused
+from sim.rules.script.clauses import present_obstacle
+from sim.rules.script.goal_interests import INTERVENTION
+from sim.rules.vocab import kinds, law
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.campaigns.clauses import IS_PENDING, MAY_TABLE, TOO_SOON
+from sim.rules.world.facts import TROOP_MEASURES
+from sim.rules.world.law import FIRST_DECLARED, NUMBER
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
-from sim.script.clauses import present_obstacle
-from sim.script.goal_interests import INTERVENTION
-from sim.vocab import kinds, law
-from sim.world.buffer import StateBuffer
-from sim.world.campaigns.clauses import IS_PENDING, MAY_TABLE, TOO_SOON
-from sim.world.facts import TROOP_MEASURES
-from sim.world.law import FIRST_DECLARED, NUMBER
-from sim.world.layout import Setting
 
 KEY_CASES = ("revolt", "border", "quarrel")
 """The cases in which the use of troops is most often disputed."""

@@ -4,13 +4,13 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
-from sim.engine import calendar_forecasts
-from sim.living.meters import FULL, trust_meter
-from sim.vocab import kinds
-from sim.world.buffer import StateBuffer
-from sim.world.deals import add_favour
-from sim.world.layout import Setting
+from sim.rules.compiler import call
+from sim.rules.engine import calendar_forecasts
+from sim.rules.living_history.meters import FULL, trust_meter
+from sim.rules.vocab import kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.deals import add_favour
+from sim.rules.world.layout import Setting
 
 
 class Case(NamedTuple):

@@ -10,25 +10,25 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch.intervals import Estimate, share
-from sim.compiler import call
-from sim.engine.council_days import FREE, LONGEST, REFUSED, answer_ahead, force_to_renew, renew_ahead
 from sim.game.core.protocols import Played
 from sim.game.core.standing_orders import standing_offers
 from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script, seeds_of
-from sim.orders.prices import open_crisis_index, rows_of
-from sim.orders.troop_orders import side_seen_by, theatre_of
-from sim.theatre.briefing import brief
-from sim.theatre.commands import obey
-from sim.theatre.order_preview import SEEN, look_ahead
-from sim.vocab import calendars, kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer
-from sim.world.calendars import is_announced
-from sim.world.crises.appeals import is_before_council
-from sim.world.crises.patrons import patron_to_ask
-from sim.world.layout import Setting, World
+from sim.rules.compiler import call
+from sim.rules.engine.council_days import FREE, LONGEST, REFUSED, answer_ahead, force_to_renew, renew_ahead
+from sim.rules.fights.briefing import brief
+from sim.rules.fights.commands import obey
+from sim.rules.fights.order_preview import SEEN, look_ahead
+from sim.rules.orders.prices import open_crisis_index, rows_of
+from sim.rules.orders.troop_orders import side_seen_by, theatre_of
+from sim.rules.vocab import calendars, kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.calendars import is_announced
+from sim.rules.world.crises.appeals import is_before_council
+from sim.rules.world.crises.patrons import patron_to_ask
+from sim.rules.world.layout import Setting, World
+from sim.utils.intervals import Estimate, share
 
 LIVES = 300
 """Rollouts per forecast."""
@@ -130,7 +130,7 @@ class Fight(NamedTuple):
         return cls(space, setting, serial, side, first, standing_offers(game, serial))
 
     def given(self, verdict: int) -> Rollouts:
-        """Return rollouts in which the council gives a verdict on troops (`sim.engine.council_days`).
+        """Return rollouts in which the council gives a verdict on troops (`sim.rules.engine.council_days`).
 
         A forced refusal casts the patron's vote too, which rules out its own help. Where it could help, the refusals are
         therefore taken from free votes, unless they are too rare to be drawn.
@@ -156,7 +156,7 @@ class Fight(NamedTuple):
             lives: The number of rollouts.
             fresh: Selects an independent set of seeds.
             votes: Casts the votes on an open motion. The members' own judgement casts all others.
-            verdict: How the council is made to vote on troops (`sim.engine.council_days`).
+            verdict: How the council is made to vote on troops (`sim.rules.engine.council_days`).
             observe: Is given the world after each draw of the council's answer, and that draw's rows of `Rollouts.seen`.
         """
         slot, crisis = theatre_of(self.space, self.serial), open_crisis_index(self.space, self.serial)

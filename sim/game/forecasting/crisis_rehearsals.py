@@ -4,8 +4,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.calendar_forecasts import COLUMNS, OFFICE, SECURITY, rehearse_crisis
 from sim.game.forecasting.hidden_information import MaskedWorld
+from sim.rules.engine.calendar_forecasts import COLUMNS, OFFICE, SECURITY, rehearse_crisis
 
 REHEARSALS = 128
 """Fights for each case. Their seeds are fixed, so that a forecast moves only when the position does."""

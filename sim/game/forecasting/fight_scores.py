@@ -5,8 +5,8 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.game.forecasting.crisis_outcomes import Rollouts
-from sim.theatre.order_preview import SEEN
-from sim.world.layout import Setting
+from sim.rules.fights.order_preview import SEEN
+from sim.rules.world.layout import Setting
 
 
 class Scores(NamedTuple):
@@ -18,7 +18,7 @@ class Scores(NamedTuple):
 
 
 def scores_of(found: Rollouts, setting: Setting) -> Scores:
-    """Count each rollout as `sim.summits.schedule.close_calendar` would."""
+    """Count each rollout as `sim.rules.calendars.schedule.close_calendar` would."""
     p, (security, office, independence) = setting.parameters[0], found.scores.T
     deposed, security = found.seen[:, SEEN.index("ousted")], security * found.seen[:, SEEN.index("security")]
     office = np.maximum(0.0, office - p["calendar_defeat"] * np.maximum(0.0, p["calendar_safe"] - security))

@@ -11,14 +11,14 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch.intervals import Estimate, share
-from sim.engine.branches import simulate_and_record
 from sim.game.core.measures import Measure, places_of
 from sim.game.forecasting.hidden_information import MaskedWorld, seeds_of
+from sim.rules.engine.branches import simulate_and_record
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
-from sim.vocab.calendar import DAYS_IN_YEAR
-from sim.world.buffer import StateBuffer
+from sim.utils.intervals import Estimate, share
 
 LANES = 2
 """The number of forecast threads."""

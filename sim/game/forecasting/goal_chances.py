@@ -6,10 +6,10 @@ import numpy as np
 
 from sim.game.core.goals import Goal
 from sim.game.forecasting.rollouts import Rollouts
-from sim.script.goals import ENOUGH, goal_values
-from sim.vocab.calendar import DAYS_IN_YEAR
-from sim.vocab.goals import OPEN
-from sim.world.buffer import StateBuffer
+from sim.rules.script.goals import ENOUGH, goal_values
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.vocab.goals import OPEN
+from sim.rules.world.buffer import StateBuffer
 
 BRANCHES = 100
 """Rollouts for a state's goals. The standard error of a chance is at most 5 points."""

@@ -10,14 +10,14 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.day import OF_NOBODY, simulate_until
-from sim.script.opcodes import BY_DATE, BY_EVENT, BY_HOOK
-from sim.script.triggers import cut
-from sim.vocab import calendars, kinds
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer, laid, plan
-from sim.world.layout import Setting
-from sim.world.parameters import SETTING
+from sim.rules.engine.day import OF_NOBODY, simulate_until
+from sim.rules.script.opcodes import BY_DATE, BY_EVENT, BY_HOOK
+from sim.rules.script.triggers import cut
+from sim.rules.vocab import calendars, kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer, laid, plan
+from sim.rules.world.layout import Setting
+from sim.rules.world.parameters import SETTING
 
 DECAYS = {
     kinds.UNREST: "decay_unrest",

@@ -11,9 +11,9 @@ from sim.game.core.position import GamePosition
 from sim.game.core.protocols import Played
 from sim.game.forecasting.forecast import Prepare, Ticket
 from sim.game.forecasting.hidden_information import MaskedWorld, fork_rng_key, fork_without_script
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.world.buffer import StateBuffer
 
 
 class Rollouts(NamedTuple):

@@ -17,7 +17,7 @@ from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.hidden_information import MaskedWorld, fork_rng_key
 from sim.game.forecasting.rollouts import Rollouts
 from sim.game.forecasting.vote_stakes import forecast_fight
-from sim.world.buffer import StateBuffer
+from sim.rules.world.buffer import StateBuffer
 
 T = TypeVar("T")
 YEARS, BRANCHES = 3.0, 500

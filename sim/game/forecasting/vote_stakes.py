@@ -9,17 +9,17 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.batch.intervals import Estimate, share
 from sim.game.core.protocols import Played
 from sim.game.diplomacy.motion_view import Aims, MotionFork, draw_until
 from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.forecasting.forecast import Prepare
 from sim.game.forecasting.hidden_information import fork_rng_key
 from sim.game.forecasting.rollouts import Rollouts
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
+from sim.utils.intervals import Estimate, share
 
 YEARS = 1.0
 """The horizon of the events, in years. A fight is forecast to its end (`crisis_outcomes`)."""

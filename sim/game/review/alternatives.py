@@ -12,14 +12,14 @@ from sim.game.cards.declining import passed_over
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
-from sim.history.late_start import past_of
-from sim.history.replay_record import HistoryReplay
-from sim.orders import card_actions
-from sim.report.clauses import declared_clauses
-from sim.report.facts import CATEGORIES, CLAUSE, FIGHT, FORCE, VOID, Fact, Key, facts
-from sim.vocab import calendars
-from sim.vocab.cards import DECLINES
-from sim.vocab.theatre import OUTCOMES, RUNNING
+from sim.narration.clauses import declared_clauses
+from sim.narration.facts import CATEGORIES, CLAUSE, FIGHT, FORCE, VOID, Fact, Key, facts
+from sim.rules.orders import card_actions
+from sim.rules.vocab import calendars
+from sim.rules.vocab.cards import DECLINES
+from sim.rules.vocab.theatre import OUTCOMES, RUNNING
+from sim.scenario.record.late_start import past_of
+from sim.scenario.record.replay_record import HistoryReplay
 
 GOAL = "goal"
 """The category of a goal's result. Its key continues with the state and the goal's id, and its size is the goal's value."""

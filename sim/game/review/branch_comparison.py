@@ -3,9 +3,9 @@
 from datetime import date
 from typing import TYPE_CHECKING
 
-from sim.report.events import ChronicleEvent, event_from_row
+from sim.narration.events import ChronicleEvent, event_from_row
+from sim.rules.vocab.calendar import NEVER
 from sim.scenario.models.name_index import Names
-from sim.vocab.calendar import NEVER
 
 if TYPE_CHECKING:
     from sim.game.core.branch import GameBranch

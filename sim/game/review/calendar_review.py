@@ -18,8 +18,8 @@ from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import AskView, Calendar, Outcomes
 from sim.game.view.calendar_records import offence_against
 from sim.game.view.wars import NightCall, Wars
-from sim.report.ruling_view import RulingView
-from sim.vocab import calendars, kinds
+from sim.narration.ruling_view import RulingView
+from sim.rules.vocab import calendars, kinds
 
 PLEDGED = ("owed", "kept", "broken", "released")
 """The statuses of an ask that has been pledged."""

@@ -11,12 +11,12 @@ from sim.game.cards.declining import declines_appeal
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.review.event_contradictions import Contradiction, EventAudit, FactChecker
 from sim.game.session import Game
-from sim.orders.card_actions import KIND, Act
+from sim.rules.orders.card_actions import KIND, Act
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import ASKED, LEFT, WHOM
 from sim.scenario.bytecode.compile_cards import PRESUMES
 from sim.scenario.passages import card_passages
 from sim.scenario.presumptions import ARRIVAL, unsupported_claims
-from sim.vocab import kinds
-from sim.vocab.cards import ASKED, LEFT, WHOM
 
 ALLY_ROLES = ("ally", "close_ally", "ally_in_crisis")
 MARCH = 30

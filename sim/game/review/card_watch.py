@@ -5,10 +5,10 @@ from dataclasses import dataclass, field
 from sim.game.cards import dealing
 from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.subjects import possible_subjects
+from sim.rules.vocab.cards import asked_kind
 from sim.scenario.bytecode.compile_cards import PRESUMES, TRIGGER
 from sim.scenario.models.card_logic.card_conditions import split_condition
 from sim.scenario.models.cards import CardEntry
-from sim.vocab.cards import asked_kind
 
 REASONS = {
     "calendar": ("the calendar's crisis had always begun", "date it before the crisis"),

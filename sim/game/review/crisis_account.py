@@ -3,18 +3,18 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fate_of, fates_of
 from sim.game.core.standing_orders import given
 from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
 from sim.game.view.calendar import Calendar
-from sim.orders.troop_orders import theatre_of
-from sim.report.theatres import TheatreView
-from sim.theatre.setbacks import lose_security, shares_power
-from sim.vocab import calendars
-from sim.vocab.theatre import GOVERNMENT_FALLEN
+from sim.narration.theatres import TheatreView
+from sim.rules.compiler import call
+from sim.rules.fights.setbacks import lose_security, shares_power
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import calendars
+from sim.rules.vocab.theatre import GOVERNMENT_FALLEN
 
 
 class SecurityLoss(NamedTuple):

@@ -15,8 +15,8 @@ from sim.game.core.players import PERSON
 from sim.game.core.setup import start_of
 from sim.game.storage.save_file import read_header
 from sim.game.storage.save_header import header_from
-from sim.orders import card_actions
-from sim.report import names
+from sim.narration import names
+from sim.rules.orders import card_actions
 from sim.scenario.errors import ScenarioError
 from sim.scenario.reader.discovery import shipped
 from sim.utils.placeholders import fill_placeholders

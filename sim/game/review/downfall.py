@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from sim.game.cards.ledger import Fall
 from sim.game.cards.meter_causes import at_start_of, of_level
 from sim.game.core.meters import Cause, causes_of
-from sim.vocab import kinds
-from sim.vocab.calendar import DAYS_IN_YEAR
-from sim.vocab.cards import HOME, LEFT
-from sim.vocab.theatre import TERRITORY_LOST
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.vocab.cards import HOME, LEFT
+from sim.rules.vocab.theatre import TERRITORY_LOST
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet

@@ -5,8 +5,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from sim.game.cards.ledger import Reached, Turn
 from sim.game.core.monthly_samples import TerritorialWar, waged
+from sim.rules.vocab import deeds, kinds
 from sim.scenario.models.bookmarks import AimEntry
-from sim.vocab import deeds, kinds
 
 if TYPE_CHECKING:
     from sim.game.cards.cabinet import Cabinet

@@ -10,14 +10,14 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import World
 from sim.scenario.build import Start
 from sim.scenario.evaluate import Expression
 from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.effects import choice_in
 from sim.scenario.passages import event_passages
 from sim.scenario.presumptions import FactWordings, Presumption
-from sim.vocab import kinds
-from sim.world.layout import World
 
 JOINT_ACTS = (kinds.E_FORCE_CREATED, kinds.E_AMENDED, kinds.E_EXERCISE, kinds.E_PASSED, kinds.E_RENEWED, kinds.E_SESSION)
 """The logged acts for which an alliance or a union in force needs two members."""

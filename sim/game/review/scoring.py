@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from sim.report.events import ChronicleEvent
+from sim.narration.events import ChronicleEvent
 
 NEAR = 45
 """The maximum days apart at which two events of the same kind and states count as the same."""

@@ -15,7 +15,6 @@ import numpy as np
 from pydantic import BaseModel
 
 from sim import __version__
-from sim.compiler.sources import rules_digest
 from sim.game.cards.saved_cards import with_references
 from sim.game.core.branch import PACKING, GameBranch, Keyframe
 from sim.game.core.monthly_samples import Sample
@@ -25,11 +24,12 @@ from sim.game.session import Game
 from sim.game.storage.contents import REVISION, join_content
 from sim.game.storage.layout_migration import VOCABULARIES, layout_of
 from sim.game.storage.ledger_codec import encode_ledger
+from sim.rules.compiler.sources import rules_digest
+from sim.rules.world.law import CLAUSE
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.goals import generic_goals_of
 from sim.scenario.models.name_index import SORTS
 from sim.scenario.reader.discovery import shipped
-from sim.world.law import CLAUSE
 
 SAMPLE_GROUPS = ("states", "seats", "organisations", "world")
 

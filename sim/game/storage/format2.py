@@ -10,11 +10,11 @@ from sim.game.core.branch import GameBranch, Keyframe
 from sim.game.core.goals import Goal
 from sim.game.core.standings import Standing, Standings
 from sim.game.session import Game
-from sim.orders.meter_readings import Meters
+from sim.rules.orders.meter_readings import Meters
+from sim.rules.vocab.cards import LEVELS
+from sim.rules.world.layout import World
 from sim.scenario.evaluate import Expression
 from sim.scenario.models.goals import GenericGoal, read_generic_goals
-from sim.vocab.cards import LEVELS
-from sim.world.layout import World
 
 GOALS_FILE = Path(__file__).with_name("frozen") / "goals-0.2.0.yaml"
 ENOUGH = 0.5

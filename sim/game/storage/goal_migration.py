@@ -4,9 +4,9 @@ from collections.abc import Mapping
 
 from sim.game.cards.ledger import Ledger
 from sim.game.core.setup import GameStart
+from sim.rules.vocab import goals
+from sim.rules.world.layout import World
 from sim.scenario.models.readings import readings_of
-from sim.vocab import goals
-from sim.world.layout import World
 
 
 def add_goals(beginning: GameStart, world: World, ledgers: Mapping[str, Ledger]) -> None:

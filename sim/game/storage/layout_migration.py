@@ -11,13 +11,13 @@ from sim.game.cards.ledger import Ledger
 from sim.game.core.replay_check import DERIVED_TABLES
 from sim.game.storage.contents import Index, StoredTable
 from sim.game.storage.world_validation import REFERENCES
+from sim.rules.script.opcodes import BY_DATE
+from sim.rules.vocab import deals, history, kinds, law, theatre
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.law import CLAUSE, FIRST_DECLARED, NUMBER
 from sim.scenario.build import Start
 from sim.scenario.migration.upgrade_keys import upgrade_entry
-from sim.script.opcodes import BY_DATE
-from sim.vocab import deals, history, kinds, law, theatre
-from sim.vocab.calendar import NEVER
-from sim.world.buffer import StateBuffer
-from sim.world.law import CLAUSE, FIRST_DECLARED, NUMBER
 
 VOCABULARIES: dict[str, tuple[str, ...]] = {
     prefix + name: words

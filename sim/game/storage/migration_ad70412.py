@@ -4,18 +4,18 @@ from typing import Any
 
 import numpy as np
 
-from sim.charter.powers import owes_help
-from sim.compiler import call
 from sim.game.storage.contents import Index
 from sim.game.storage.layout_migration import Tables
 from sim.game.storage.migration_before_meters import MigrationBeforeMeters
+from sim.rules.charter.powers import owes_help
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds, law
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.law import CLAUSE, NUMBER
 from sim.scenario.build import Start
-from sim.scenario.build_law import law_of
 from sim.scenario.migration import format1_law
 from sim.scenario.models.charters import Charter
-from sim.vocab import kinds, law
-from sim.world.buffer import StateBuffer
-from sim.world.law import CLAUSE, NUMBER
+from sim.scenario.tables.law import law_of
 
 RENAMED = {
     "exclusivity": "other_alliances", "no_force_between_members": "peace", "external_evidence": "evidence",

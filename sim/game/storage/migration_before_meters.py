@@ -6,15 +6,15 @@ influence carry over, because the ledger wrote them into the world every month. 
 
 from typing import Any
 
-from sim.compiler import call
-from sim.dynamics.stability import note_usual_levels
 from sim.game.cards.catalog import WORD
 from sim.game.cards.generic_cards import FoundCard
 from sim.game.cards.ledger import Fall, Ledger, Promise
 from sim.game.storage.layout_migration import LayoutMigration, Tables
-from sim.vocab import deals, history
-from sim.world.buffer import StateBuffer
-from sim.world.deals import open_deal
+from sim.rules.compiler import call
+from sim.rules.dynamics.stability import note_usual_levels
+from sim.rules.vocab import deals, history
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.deals import open_deal
 
 LOSSES = {"threat": "coup", "home": "election", "trust": "overthrow", "fight": "overthrow"}
 """The present name of each former cause of a fall."""

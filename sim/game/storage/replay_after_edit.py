@@ -4,7 +4,7 @@ from datetime import date
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from sim.game.core.setup import GameStart
-from sim.orders.edits import Refusal
+from sim.rules.orders.edits import Refusal
 
 if TYPE_CHECKING:
     from sim.game.session import Game

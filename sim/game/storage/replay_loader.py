@@ -6,12 +6,12 @@ Version 0.1.0 loaded saves this way and offered these functions in its `saves` m
 from typing import Any
 
 from sim import __version__
-from sim.compiler.sources import rules_digest
 from sim.game.core.branch import GameBranch, Keyframe
 from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.game.storage.save_file import SaveError
 from sim.game.storage.save_header import Branch, Header, header_from, is_newer
+from sim.rules.compiler.sources import rules_digest
 from sim.scenario.errors import ScenarioError, quote
 from sim.scenario.reader.discovery import shipped
 

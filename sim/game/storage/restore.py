@@ -11,8 +11,6 @@ import numpy as np
 from pydantic import ValidationError
 
 from sim import __version__
-from sim.compiler.sources import rules_digest
-from sim.engine.run import Ruling, Run
 from sim.game.cards.ledger import Ledger
 from sim.game.core.bookmarks import Begun
 from sim.game.core.branch import GameBranch, Keyframe, Origin, with_changes
@@ -39,15 +37,17 @@ from sim.game.storage.migration_ad70412 import MigrationAd70412
 from sim.game.storage.migration_before_meters import MigrationBeforeMeters
 from sim.game.storage.save_header import Branch, Header, check_days
 from sim.game.storage.world_validation import WorldValidator
-from sim.history.late_start import build_at_start
-from sim.orders.meter_readings import Meters
+from sim.rules.compiler.sources import rules_digest
+from sim.rules.engine.run import Ruling, Run
+from sim.rules.orders.meter_readings import Meters
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.build import Start
 from sim.scenario.bytecode.compile_script import compile_script
 from sim.scenario.load import load_saved, use_installed_fonts
 from sim.scenario.migration.upgrade_keys import upgrade_entry
 from sim.scenario.models.goals import GenericGoal, SavedScenario, generic_goals, goal_slots
 from sim.scenario.reader.text_files import decoded
-from sim.world.buffer import StateBuffer
+from sim.scenario.record.late_start import build_at_start
 
 MIGRATIONS: dict[int, type[LayoutMigration]] = {1: MigrationAd70412, 2: MigrationBeforeMeters, REVISION: LayoutMigration}
 """For each revision of the stored fields, the conversion to the installed one. Entries are never removed."""

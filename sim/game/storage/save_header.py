@@ -12,7 +12,7 @@ from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from sim import __version__
 from sim.game.storage.save_file import SaveError
-from sim.orders.order_log import check_entry
+from sim.rules.orders.order_log import check_entry
 
 Day = Annotated[int, Field(ge=1, le=date.max.toordinal())]
 Seconds = Annotated[float, Field(ge=0, lt=1e9, allow_inf_nan=False, strict=False)]
@@ -50,7 +50,7 @@ class Header(Part):
     """The metadata of a save: everything except the world state."""
 
     version: str
-    rules: str = Field("", description="digest of the rules (`sim.compiler.sources.rules_digest`)")
+    rules: str = Field("", description="digest of the rules (`sim.rules.compiler.sources.rules_digest`)")
     title: str
     number: Annotated[int, Field(ge=0, le=LAST_NUMBER, description="the higher, the later, whatever the clock says")]
     saved: str

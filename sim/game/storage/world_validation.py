@@ -4,13 +4,13 @@ import math
 
 import numpy as np
 
-from sim.orders.initiatives import OPTIONS
-from sim.vocab import calendars, deals, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.fields import Field
-from sim.world.layout import Setting, World
-from sim.world.tables.history import SPARE
-from sim.world.tables.questions import COPY
+from sim.rules.orders.initiatives import OPTIONS
+from sim.rules.vocab import calendars, deals, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.fields import Field
+from sim.rules.world.layout import Setting, World
+from sim.rules.world.tables.history import SPARE
+from sim.rules.world.tables.questions import COPY
 
 REFERENCES = {
     "states": """now.outcome_state states.heir organisations.leading organisations.chair organisations.secretary procedures.veto

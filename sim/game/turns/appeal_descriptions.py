@@ -17,8 +17,8 @@ from sim.game.turns.calendar_descriptions import (
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.appeals import AllyAppeal, Appeals, Brigade, Position, Preview
 from sim.game.view.calendar_indicators import describe_changes
-from sim.orders.order import Order
-from sim.utils.translation import translate
+from sim.rules.orders.order import Order
+from sim.utils.language.translation import translate
 
 
 def _brigade_facts(brigade: Brigade) -> Facts:

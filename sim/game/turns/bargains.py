@@ -12,7 +12,7 @@ from sim.game.view.bargains import Offer
 from sim.game.view.convoys import Convoys
 from sim.game.view.council import Action, Council
 from sim.game.view.finances import Finances
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 
 def offer_id(order: Order) -> str:

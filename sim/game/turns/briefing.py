@@ -21,10 +21,10 @@ from sim.game.view.calendar import DECISIONS
 from sim.game.view.council import Council
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.seat import SeatView
-from sim.orders.dispatch import OpenDecision
-from sim.utils.messages import translatable
-from sim.utils.translation import translate
-from sim.vocab import kinds
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab import kinds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
 
 ACCEPTING = translatable((
     "It is almost sure to refuse", "It will probably refuse", "It may accept", "It will probably accept",

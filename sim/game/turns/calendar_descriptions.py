@@ -8,12 +8,12 @@ from sim.game.view.calendar import Answer, AskView, Calendar, Odds, Outcomes, Ou
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.calendar_indicators import describe_changes
 from sim.game.view.calendar_motions import describe_motion, describe_targets
-from sim.orders.order import Order
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 from sim.scenario.models.calendars import BillEntry
-from sim.utils.messages import translatable
-from sim.utils.translation import translate
-from sim.vocab import kinds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
 
 OUTCOME_LABELS = translatable({"security": "security", "office": "office", "independence": "independence"}, context="outcome")
 RELATION_TEXTS = translatable({"friend": "You kept your word to it.", "betrayed": "You broke your word to it."})

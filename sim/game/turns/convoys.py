@@ -8,7 +8,7 @@ from sim.game.turns.questions import Description, Facts, Move
 from sim.game.view.convoy_text import describe_change, describe_stock, describe_trend
 from sim.game.view.convoys import RESERVE, Convoys, Fleet, Line
 from sim.game.view.situation import format_points, localise
-from sim.utils.translation import translate
+from sim.utils.language.translation import translate
 
 
 def convoy_moves(seen: Convoys) -> Iterator[Move]:

@@ -15,13 +15,13 @@ from sim.game.view.council import Action, Council
 from sim.game.view.fights import Fights
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.motions import MotionReading
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order, is_clause_motion
-from sim.report.deals import term_words
-from sim.report.standoffs import is_reaction
-from sim.utils.messages import Message, join_messages
-from sim.utils.translation import translate, translate_message
-from sim.vocab import deals
+from sim.narration.deals import term_words
+from sim.narration.standoffs import is_reaction
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order, is_clause_motion
+from sim.rules.vocab import deals
+from sim.utils.language.messages import Message, join_messages
+from sim.utils.language.translation import translate, translate_message
 
 BALLOTS = {
     "yes": Message("vote yes"),

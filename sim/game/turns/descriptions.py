@@ -29,9 +29,9 @@ from sim.game.view.situation import (
     goal_text,
     localise,
 )
-from sim.orders.dispatch import OpenDecision
-from sim.utils.translation import format_number, translate, translate_message
-from sim.vocab.cards import ASKED, LEVELS
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab.cards import ASKED, LEVELS
+from sim.utils.language.translation import format_number, translate, translate_message
 
 
 def state_name(game: Game, state: str) -> str:

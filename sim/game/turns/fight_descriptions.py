@@ -6,13 +6,13 @@ from sim.game.core.command_prices import price_of_commands
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.battlefield import Battlefield, advised_order, likely_ends
 from sim.game.view.fights import CAVEAT_TITLES, Fights
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.report.standoffs import REACTION_MEANINGS, REACTIONS
-from sim.theatre.turn import REFUSED_OFFER
-from sim.utils.messages import Message, join_messages
-from sim.utils.translation import format_number, translate, translate_message
-from sim.vocab import theatre as words
+from sim.narration.standoffs import REACTION_MEANINGS, REACTIONS
+from sim.rules.fights.turn import REFUSED_OFFER
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.vocab import theatre as words
+from sim.utils.language.messages import Message, join_messages
+from sim.utils.language.translation import format_number, translate, translate_message
 
 COMMANDS = {
     "talks": Message("offer talks, and make no attacks meanwhile"),

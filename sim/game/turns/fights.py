@@ -6,11 +6,11 @@ from functools import partial
 from sim.game.battles.battle import MATTERS, Battle, fights_of, is_left, next_turn
 from sim.game.session import Game
 from sim.game.turns.questions import FIGHT, Turn
-from sim.orders.order import Order
-from sim.report.standoffs import read_standoff
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.narration.standoffs import read_standoff
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
 
 NIGHTS, DEADLY = 4, 20.0
 """The first `NIGHTS` turns of a state's own fight are always put if at least `DEADLY` more deaths are expected."""

@@ -8,10 +8,10 @@ from sim.game.turns.council_descriptions import action_numbers
 from sim.game.turns.questions import Description, Facts, Move
 from sim.game.view.council import Action
 from sim.game.view.finances import BudgetReading, Finances, GarrisonReading
-from sim.orders.order import Order
-from sim.utils.messages import Message
-from sim.utils.translation import format_number, translate, translate_message
-from sim.vocab import finance
+from sim.rules.orders.order import Order
+from sim.rules.vocab import finance
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import format_number, translate, translate_message
 
 ORDERS = {"garrison": finance.GARRISON_ORDERS, "finance": finance.BUDGET_ORDERS}
 

@@ -15,8 +15,8 @@ from sim.game.view.appeals import Appeals, calendar_of, is_position
 from sim.game.view.cards import Cards
 from sim.game.view.fights import Fights
 from sim.game.view.wars import Wars
-from sim.orders.dispatch import OpenDecision
-from sim.vocab.cards import DECLINES
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.vocab.cards import DECLINES
 
 CATEGORIES = {
     "vote": "vote", "appeal": "appeal", "contribute": "contingent", "membership": "membership", "renew": "membership",

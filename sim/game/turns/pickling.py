@@ -11,10 +11,10 @@ from typing import Any
 
 import numpy as np
 
+from sim.rules.world.buffer import BufferLayout, StateBuffer, laid, over, plan
+from sim.rules.world.layout import Setting
+from sim.rules.world.parameters import SETTING
 from sim.scenario.models.effects.entry import EffectEntry, entry_of
-from sim.world.buffer import BufferLayout, StateBuffer, laid, over, plan
-from sim.world.layout import Setting
-from sim.world.parameters import SETTING
 
 
 def pickle_parts(parts: object, layout: BufferLayout) -> bytes:

@@ -4,10 +4,10 @@ from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.turns.questions import VOTE
 from sim.game.view.fights import Fights
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import open_motion_index
-from sim.vocab import kinds
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_motion_index
+from sim.rules.vocab import kinds
 
 LASTS = 14
 """Days for which a position holds. A later vote in the same crisis has new facts, and is put again."""

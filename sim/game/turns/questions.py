@@ -7,9 +7,9 @@ from functools import cached_property
 from typing import Any, NamedTuple
 
 from sim.game.briefs.records import Brief
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.utils.translation import ENGLISH, translate, translate_message
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.utils.language.translation import ENGLISH, translate, translate_message
 
 HAND, CARD, DECISION, VOTE, FIGHT = "hand", "card", "decision", "vote", "fight"
 KINDS = (HAND, CARD, DECISION, VOTE, FIGHT)

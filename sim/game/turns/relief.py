@@ -9,8 +9,8 @@ from sim.game.session import Game
 from sim.game.turns.positions import answer_by_position
 from sim.game.turns.questions import Description, Move
 from sim.game.view.relief import Offer, Relief, is_for_main_war
-from sim.orders.dispatch import OpenDecision
-from sim.orders.edits import Refusal
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.edits import Refusal
 
 
 def has_relief_to_choose(game: Game, decision: OpenDecision) -> bool:

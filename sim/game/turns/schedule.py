@@ -20,11 +20,11 @@ from sim.game.turns.wars import awaits_contingents, awaits_vote, due_question, r
 from sim.game.view.appeals import is_position
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.wars import Wars
-from sim.orders.dispatch import OpenDecision
-from sim.orders.troop_orders import theatre_of
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.layout import World
 from sim.scenario.models.bookmarks import ADDED_CRISIS
-from sim.vocab.calendar import NEVER
-from sim.world.layout import World
 
 
 class Schedule:

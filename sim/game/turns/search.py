@@ -11,7 +11,7 @@ from sim.game.turns.bargains import made_today, proposals
 from sim.game.turns.baselines import best_offers, judgement, open_question, printed_worth
 from sim.game.turns.questions import FIGHT, HAND, VOTE, WAR_KINDS, Move, Question
 from sim.game.turns.table import Table
-from sim.world.buffer import StateBuffer
+from sim.rules.world.buffer import StateBuffer
 
 CLEARLY, LEAST_GAIN = 1.0, 0.5
 """The standard errors and the points of score by which a move must beat the default. Smaller differences are noise."""

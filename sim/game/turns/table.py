@@ -45,8 +45,8 @@ from sim.game.view.council import Council
 from sim.game.view.fights import Fights
 from sim.game.view.finances import Finances
 from sim.game.view.wars import Wars
-from sim.utils.messages import Message
-from sim.utils.translation import ENGLISH, names_in, require_language, translate
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import ENGLISH, names_in, require_language, translate
 
 Player = Callable[["Table"], Move | str]
 """Chooses a move for a table's open question."""

@@ -3,9 +3,9 @@
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
 from sim.game.view.goal_effects import GoalEffects
-from sim.orders.prices import open_motion_index
+from sim.rules.orders.prices import open_motion_index
+from sim.rules.vocab import deals, kinds
 from sim.scenario.models.bookmarks import ADDED_CRISIS
-from sim.vocab import deals, kinds
 
 DOUBTFUL = 0.1
 """A vote is in doubt if its chance is at least this far from certain, and hangs on a ballot that moves it this far."""

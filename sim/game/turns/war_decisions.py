@@ -15,9 +15,9 @@ from sim.game.turns.questions import FIGHT, Description, Move, Turn
 from sim.game.turns.wars import SERIOUS
 from sim.game.view.calendar import Calendar
 from sim.game.view.wars import Wars
-from sim.orders.order import Order
-from sim.orders.troop_orders import commands_of, side_of, theatre_of
-from sim.report.script import is_off_map
+from sim.narration.script import is_off_map
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 

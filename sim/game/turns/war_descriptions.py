@@ -7,9 +7,9 @@ from sim.game.turns.fight_descriptions import STATUSES
 from sim.game.turns.questions import Description
 from sim.game.view.fights import Fights
 from sim.game.view.wars import HEADINGS, WarAnswer, Wars
-from sim.orders.troop_orders import theatre_of
-from sim.utils.messages import Message, join_messages
-from sim.utils.translation import translate_message
+from sim.rules.orders.troop_orders import theatre_of
+from sim.utils.language.messages import Message, join_messages
+from sim.utils.language.translation import translate_message
 
 
 def describe_question(seen: Wars, topic: str, crisis: int) -> Description:

@@ -1,6 +1,6 @@
 """When a war that is left to the General Staff asks its government about reserves and terms.
 
-The staff is the model's own rule (`sim.theatre.plans`), so such a war needs no orders but the answers. These are ordinary
+The staff is the model's own rule (`sim.rules.fights.plans`), so such a war needs no orders but the answers. These are ordinary
 commands, and the record of orders therefore says what has been asked.
 """
 
@@ -11,10 +11,10 @@ from sim.game.core.standing_orders import is_suing
 from sim.game.session import Game
 from sim.game.turns.questions import RESERVES, TERMS, Turn
 from sim.game.view.wars import Wars
-from sim.orders.order import Order
-from sim.orders.troop_orders import side_of, theatre_of
-from sim.vocab import kinds
-from sim.vocab.calendar import WEEK
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import side_of, theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import WEEK
 
 SERIOUS = 0.3
 """The intensity from which a fight asks anything (a judgement). A skirmish is over before an answer could matter."""

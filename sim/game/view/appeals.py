@@ -4,9 +4,6 @@ from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
-from sim.charter.contributions import assigned
-from sim.compiler import call
-from sim.engine import calendar_forecasts
 from sim.game.core.story_readings import Indicator
 from sim.game.forecasting.chapter_previews import Case, after_ballot, after_visit, chance_of_passing, help_in_sight
 from sim.game.session import Game
@@ -14,14 +11,17 @@ from sim.game.view.calendar import Calendar
 from sim.game.view.calendar_indicators import indicator_changes
 from sim.game.view.calendar_records import Answer, Odds, Outcomes
 from sim.game.view.subject import cached_until_change
-from sim.orders.calendar_orders import appellant_to_come
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
+from sim.rules.calendars.brigade import begin_tour
+from sim.rules.charter.contributions import assigned
+from sim.rules.compiler import call
+from sim.rules.engine import calendar_forecasts
+from sim.rules.orders.calendar_orders import appellant_to_come
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.vocab import calendars, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.garrisons import loyal_share
 from sim.scenario.models.calendars import AppealEntry
-from sim.summits.brigade import begin_tour
-from sim.vocab import calendars, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.garrisons import loyal_share
 
 BALLOTS = ("yes", "abstain", "no")
 

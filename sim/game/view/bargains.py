@@ -9,9 +9,9 @@ from sim.game.diplomacy.offers import Offer, OfferDesk, PriceList
 from sim.game.view.motions import Motions
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import cached_until_change
-from sim.orders.edits import Refusal
-from sim.orders.visits import check_no_calendar, read_visits
-from sim.vocab.deals import TROOPS
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.visits import check_no_calendar, read_visits
+from sim.rules.vocab.deals import TROOPS
 
 
 class Bargains(Motions):

@@ -5,24 +5,24 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.battles.battle import MATTERS, battle_of, commands_today
 from sim.game.battles.outlook import Outlook
 from sim.game.forecasting.hidden_information import troops_before_turn
 from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
-from sim.orders.order import Order
-from sim.orders.troop_orders import free_orders
-from sim.report.names import sentence_case
-from sim.report.theatres import TheatreView
-from sim.theatre.prospects import SPENT
-from sim.utils.messages import Message, join_messages
-from sim.utils.translation import translate
-from sim.vocab import deals, kinds, law
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.world.crises.rapid_force import standing_force
+from sim.narration.names import sentence_case
+from sim.narration.theatres import TheatreView
+from sim.rules.compiler import call
+from sim.rules.fights.prospects import SPENT
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import free_orders
+from sim.rules.vocab import deals, kinds, law
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.crises.rapid_force import standing_force
+from sim.utils.language.messages import Message, join_messages
+from sim.utils.language.translation import translate
 
 RARE = 0.02
 """The chance below which an outcome is not listed."""

@@ -7,7 +7,6 @@ from typing import Any
 
 import numpy as np
 
-from sim.engine import calendar_forecasts
 from sim.game.ai.calendar_planner import CalendarPlanner
 from sim.game.core.story_readings import Indicator
 from sim.game.forecasting.crisis_rehearsals import CrisisStakes, forecast_crisis
@@ -17,16 +16,17 @@ from sim.game.view.calendar_records import Ally, Answer, AskView, Chapter, Conse
 from sim.game.view.situation import localise
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.calendar_orders import ask_of_member, can_be_dialled
-from sim.orders.dispatch import OpenDecision
-from sim.orders.initiatives import OPTIONS
-from sim.orders.order import Order
+from sim.rules.engine import calendar_forecasts
+from sim.rules.orders.calendar_orders import ask_of_member, can_be_dialled
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.initiatives import OPTIONS
+from sim.rules.orders.order import Order
+from sim.rules.vocab import calendars, kinds
+from sim.rules.vocab.events import EVENTS
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
-from sim.utils.messages import Message
-from sim.utils.translation import translate
-from sim.vocab import calendars, kinds
-from sim.vocab.events import EVENTS
-from sim.world.buffer import StateBuffer
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import translate
 
 DECISIONS = ("visit", "call", "summit", "phone")
 """The kinds of decision that a calendar opens."""

@@ -11,15 +11,15 @@ from sim.game.view.calendar import Answer, Calendar
 from sim.game.view.calendar_indicators import describe_changes, indicator_changes
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import cached_until_change
-from sim.orders.card_actions import KIND
-from sim.orders.order import Order
+from sim.rules.calendars.advice import FLOOR
+from sim.rules.orders.card_actions import KIND
+from sim.rules.orders.order import Order
+from sim.rules.vocab import calendars
+from sim.rules.vocab.cards import ASKED
+from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.summits.advice import FLOOR
-from sim.utils.messages import translatable
-from sim.utils.translation import translate
-from sim.vocab import calendars
-from sim.vocab.cards import ASKED
-from sim.world.buffer import StateBuffer
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
 
 LEAVE = "pass"
 """The move id of leaving a card to ministers."""
@@ -95,7 +95,7 @@ class CalendarCards(Calendar):
         return lambda: tuple(forecast(*pair) for pair in forks)
 
     def advice_on(self, card: str) -> str:
-        """Return the move id that the rule of thumb of computer states would choose (`sim.summits.advice`)."""
+        """Return the move id that the rule of thumb of computer states would choose (`sim.rules.calendars.advice`)."""
         resolve = float(self.game.setting.parameters["calendar_resolve"][0])
         before = sum(self.outcomes()) + resolve * log(FLOOR + self.outlook().troops)
         worth = {

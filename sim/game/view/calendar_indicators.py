@@ -5,8 +5,8 @@ from collections.abc import Iterable
 from sim.game.core.story_readings import Indicator
 from sim.game.session import Game
 from sim.game.view.situation import format_indicator, localise
+from sim.rules.world.layout import World
 from sim.scenario.models.name_index import Names
-from sim.world.layout import World
 
 NOTICEABLE = 0.05
 """The least change that is reported, since indicators are shown with at most one decimal."""

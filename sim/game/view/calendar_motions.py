@@ -3,7 +3,7 @@
 from sim.game.view.calendar import Calendar
 from sim.game.view.calendar_cards import Shifts, describe_shifts
 from sim.scenario.models.calendars import PlotEntry, SummitMotionEntry
-from sim.utils.translation import translate
+from sim.utils.language.translation import translate
 
 
 def describe_motion(seen: Calendar, motion: SummitMotionEntry) -> str:

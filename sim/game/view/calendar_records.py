@@ -5,7 +5,7 @@ from datetime import date
 from typing import Literal, NamedTuple
 
 from sim.game.core.story_readings import Indicator
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 from sim.scenario.models.calendars import AskEntry, BillEntry
 
 

@@ -15,14 +15,14 @@ from sim.game.view.meters import describe_changes
 from sim.game.view.situation import format_money, localise
 from sim.game.view.slow_query import SlowQuery, slow_query
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.dispatch import OpenDecision
-from sim.orders.meter_readings import read_meters
-from sim.report.names import display_name
-from sim.report.phrases import with_article
+from sim.narration.names import display_name
+from sim.narration.phrases import with_article
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.meter_readings import read_meters
+from sim.rules.vocab.number_format import percent
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message
-from sim.utils.translation import translate, translate_message
-from sim.vocab.number_format import percent
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import translate, translate_message
 
 
 class Terms(NamedTuple):

@@ -2,9 +2,9 @@
 
 from sim.game.view.convoys import Fleet, Line, Stock
 from sim.game.view.situation import format_indicator, format_points, localise
+from sim.rules.world.campaigns.assignments import TOLERANCE
 from sim.scenario.models.name_index import Names
-from sim.utils.translation import translate
-from sim.world.campaigns.assignments import TOLERANCE
+from sim.utils.language.translation import translate
 
 NOTICEABLE = 0.005
 """The least change of a stock's monthly flow that is reported."""

@@ -5,21 +5,21 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.story_readings import Indicator, IndicatorReader
 from sim.game.diplomacy.available_orders import refusal_of
 from sim.game.view.situation import localise
 from sim.game.view.subject import Subject, cached_until_change
-from sim.judgement.convoys import lift_awaited
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.vocab import contingents, kinds
-from sim.world.campaigns.assignments import TOLERANCE, days_committed, lift_needed
-from sim.world.journeys import origin_of
-from sim.world.layout import World
-from sim.world.lift import quickest_route
-from sim.world.stocks import stock_flow
+from sim.rules.compiler import call
+from sim.rules.judgement.convoys import lift_awaited
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.vocab import contingents, kinds
+from sim.rules.world.campaigns.assignments import TOLERANCE, days_committed, lift_needed
+from sim.rules.world.journeys import origin_of
+from sim.rules.world.layout import World
+from sim.rules.world.lift import quickest_route
+from sim.rules.world.stocks import stock_flow
 
 RESERVE = ""
 """Stands for the convoys kept for troops, in the place of a supply line's id."""

@@ -16,9 +16,9 @@ from sim.game.view.bargains import Bargains
 from sim.game.view.slow_query import slow_query
 from sim.game.view.stakes import Stakes
 from sim.game.view.subject import cached_until_change
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import open_motion_index
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_motion_index
 
 
 class Council(Bargains, Stakes):

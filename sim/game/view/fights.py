@@ -5,7 +5,6 @@ from datetime import date
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy import contingents
 from sim.game.diplomacy.available_orders import FREE, Action, answer_order
@@ -15,12 +14,13 @@ from sim.game.forecasting.crisis_outcomes import Fight, FightForecast
 from sim.game.view.battlefield import Battlefield
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.contingent_orders import force_being_raised
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.report.standoffs import Relief, read_relief
-from sim.utils.messages import Message, join_messages
-from sim.world.promises import pull_to_send
+from sim.narration.standoffs import Relief, read_relief
+from sim.rules.compiler import call
+from sim.rules.orders.contingent_orders import force_being_raised
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.world.promises import pull_to_send
+from sim.utils.language.messages import Message, join_messages
 
 AGREED = ("settled", "frozen_line")
 """The outcomes to which both sides agree."""

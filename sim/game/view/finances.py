@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.core.finance_effects import (
     Effect,
     after_follow_ups,
@@ -22,15 +21,16 @@ from sim.game.diplomacy.finance_actions import describe_finance_order as describ
 from sim.game.diplomacy.finance_actions import finance_actions
 from sim.game.view.calendar import Calendar
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import free_money
-from sim.report.choices import scripted_choice
-from sim.report.clauses import declared_clauses
-from sim.utils.messages import Message, Number, join_messages
-from sim.world.budgets import contribution_of, payroll, revenue_of, settle_budgets, support_of
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.narration.choices import scripted_choice
+from sim.narration.clauses import declared_clauses
+from sim.rules.compiler import call
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import free_money
+from sim.rules.world.budgets import contribution_of, payroll, revenue_of, settle_budgets, support_of
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
+from sim.utils.language.messages import Message, Number, join_messages
 
 HORIZON = 36
 """Months for which today's payments are projected."""

@@ -2,20 +2,20 @@
 
 from collections.abc import Iterator
 
-from sim.compiler import call
 from sim.game.core.goals import Goal
 from sim.game.diplomacy.offers import Offer
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.ask import Ask
-from sim.orders.deal_orders import drafted
-from sim.orders.order import Order
-from sim.orders.prices import open_crisis_index
+from sim.rules.compiler import call
+from sim.rules.orders.ask import Ask
+from sim.rules.orders.deal_orders import drafted
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.script import opcodes
+from sim.rules.vocab import deals, goals, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.law import set_clause
 from sim.scenario.bytecode.goal_analysis import GRANTED_BY, TROOPS_ABROAD, Pull, pulls_on
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.vocab import deals, goals, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.law import set_clause
 
 Bearings = list[tuple[Goal, bool]]
 """Some goals, each with whether it is served."""

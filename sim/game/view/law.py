@@ -5,9 +5,9 @@ from collections.abc import Iterable
 from sim.game.diplomacy.actions import AmendableClause
 from sim.game.diplomacy.tabling import KEY_CLAUSES
 from sim.game.view.subject import Subject
-from sim.report.law import CharterDescriber, CharterText
-from sim.utils.messages import Message
-from sim.vocab import kinds, law
+from sim.narration.law import CharterDescriber, CharterText
+from sim.rules.vocab import kinds, law
+from sim.utils.language.messages import Message
 
 
 class Law(Subject):

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from sim.game.core.meters import Cause
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import Message, join_messages, translatable
+from sim.utils.language.messages import Message, join_messages, translatable
 
 METER_NAMES = {"threat": Message("Threat"), "home": Message("Home"), "trust": Message("Trust")}
 CAUSES = translatable({

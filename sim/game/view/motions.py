@@ -5,17 +5,17 @@ from datetime import date
 from functools import partial
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.ai.vote_prediction import Rehearsal, aims_on
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.motion_commitments import Task, task_of
 from sim.game.diplomacy.motion_view import Aims, MotionFork, MotionReading
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.prices import open_crisis_index
-from sim.vocab import kinds
-from sim.world.crises.cases import measures_in_crisis
-from sim.world.facts import TROOP_MEASURES
+from sim.rules.compiler import call
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.vocab import kinds
+from sim.rules.world.crises.cases import measures_in_crisis
+from sim.rules.world.facts import TROOP_MEASURES
 
 ROUGH_DRAWS = 200
 """Vote samples for a chance that no person reads."""

@@ -4,26 +4,26 @@ from typing import NamedTuple, cast
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.diplomacy.contingents import Contingent, contingent_of
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.session import Game
 from sim.game.view.fights import Fights
-from sim.orders.contingent_orders import force_being_raised
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import open_crisis_index
-from sim.orders.troop_orders import theatre_of
-from sim.theatre.allied_forces import OF_SEVERAL
-from sim.theatre.losses import KILLED
-from sim.theatre.order_preview import GUESTS_LOST, KEPT
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import WEEK
-from sim.world.crises.expeditions import open_own_help
-from sim.world.layout import World
+from sim.rules.compiler import call
+from sim.rules.fights.allied_forces import OF_SEVERAL
+from sim.rules.fights.losses import KILLED
+from sim.rules.fights.order_preview import GUESTS_LOST, KEPT
+from sim.rules.orders.contingent_orders import force_being_raised
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import WEEK
+from sim.rules.world.crises.expeditions import open_own_help
+from sim.rules.world.layout import World
 
 PART = 0.25
 """The share of the request that a small contingent has, as on the card `asked-contribute`."""

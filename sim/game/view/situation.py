@@ -3,7 +3,6 @@
 import math
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.cards import meter_causes
 from sim.game.core.goals import Goal
 from sim.game.core.meters import Cause, causes_of, explain_meters
@@ -14,12 +13,13 @@ from sim.game.diplomacy.deal_view import Deal
 from sim.game.forecasting.service import BRANCHES
 from sim.game.view.meters import METER_NAMES, MeterChange, round_causes
 from sim.game.view.subject import Subject, cached_until_change
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds
+from sim.rules.world.crises.appeals import is_before_council
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.name_index import Names
+from sim.utils.language.translation import ENGLISH, format_number, translate, translate_plural
 from sim.utils.placeholders import fill_placeholders
-from sim.utils.translation import ENGLISH, format_number, translate, translate_plural
-from sim.vocab import kinds
-from sim.world.crises.appeals import is_before_council
 
 FORECAST_RUNS = BRANCHES
 """The rollouts of the standing forecast that the charts show."""

@@ -12,11 +12,11 @@ from sim.game.view.meters import describe_changes
 from sim.game.view.motions import Motions
 from sim.game.view.situation import format_money
 from sim.game.view.slow_query import slow_query
-from sim.report.clauses import declared_clauses
-from sim.utils.messages import Message
-from sim.utils.translation import format_number, translate
-from sim.vocab import kinds
-from sim.world.law import FIRST_DECLARED
+from sim.narration.clauses import declared_clauses
+from sim.rules.vocab import kinds
+from sim.rules.world.law import FIRST_DECLARED
+from sim.utils.language.messages import Message
+from sim.utils.language.translation import format_number, translate
 
 TITLES = {
     "held": Message("{place} holds"),
@@ -40,7 +40,7 @@ TITLES = {
     "attacker withdraws": Message("The attacker withdraws"),
     "attacker presses on": Message("The attacker presses on"),
 }
-"""The title of each `Consequence`. That of a fight's end may depend on the challenger's aim (`sim.vocab.theatre.AIMS`)."""
+"""The title of each `Consequence`. That of a fight's end may depend on the challenger's aim (`sim.rules.vocab.theatre.AIMS`)."""
 LIVES, PART = 5.0, 0.05
 """The least difference in deaths between the two forecasts that is reported, as a count and as a fraction."""
 TROOPS = tuple(kinds.INSTRUMENTS[one] for one in kinds.TROOPS)

@@ -5,7 +5,7 @@ from functools import partial, wraps
 from typing import Any, TypeVar, cast
 
 from sim.game.session import Game
-from sim.world.buffer import StateBuffer
+from sim.rules.world.buffer import StateBuffer
 
 Method = TypeVar("Method", bound=Callable[..., Any])
 

@@ -5,8 +5,6 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.compiler import call
-from sim.engine.council_days import FREE, GRANTED, REFUSED
 from sim.game.battles.battle import RESERVES, suing_enemy
 from sim.game.core.command_prices import price_of_commands
 from sim.game.core.forks import fork_with_orders
@@ -17,18 +15,20 @@ from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.calendar import Calendar, Outcomes
 from sim.game.view.slow_query import slow_query
 from sim.game.view.subject import Subject, cached_until_change
-from sim.orders.dispatch import OpenDecision
-from sim.orders.order import Order
-from sim.orders.prices import open_crisis_index
-from sim.orders.troop_orders import side_of, theatre_of
-from sim.report.law import RuleInForce, rule_in_force
-from sim.report.ruling_view import RulingView
-from sim.theatre.order_preview import SEEN
-from sim.utils.messages import Message, join_messages
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.world.calendars import is_announced
-from sim.world.crises.cases import measures_in_crisis
+from sim.narration.law import RuleInForce, rule_in_force
+from sim.narration.ruling_view import RulingView
+from sim.rules.compiler import call
+from sim.rules.engine.council_days import FREE, GRANTED, REFUSED
+from sim.rules.fights.order_preview import SEEN
+from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.orders.troop_orders import side_of, theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.world.calendars import is_announced
+from sim.rules.world.crises.cases import measures_in_crisis
+from sim.utils.language.messages import Message, join_messages
 
 TOPICS = ("appeal", "reserves", "terms")
 HEADINGS = {

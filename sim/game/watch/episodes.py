@@ -5,10 +5,10 @@ from typing import Literal, NamedTuple
 
 import numpy as np
 
-from sim.charter.appeals import BY_STRENGTH
-from sim.engine.run import Ruling
-from sim.vocab import deals, kinds
-from sim.vocab.theatre import RUNNING
+from sim.rules.charter.appeals import BY_STRENGTH
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import deals, kinds
+from sim.rules.vocab.theatre import RUNNING
 
 Answer = Literal["troops", "promised", "blocked", "ruled out", "aid", "mission", "words", "nothing", "no appeal"]
 """What came of a crisis at the council. `blocked` is a refusal of troops or a veto; `ruled out` is the charter's refusal."""
@@ -160,7 +160,7 @@ class Episode(NamedTuple):
 
     @property
     def outcome(self) -> int | None:
-        """How the fight ended (`sim.vocab.theatre.OUTCOMES`); None for a crisis that ended without one."""
+        """How the fight ended (`sim.rules.vocab.theatre.OUTCOMES`); None for a crisis that ended without one."""
         if self.ending is None:
             return RUNNING
         return int(self.ending["detail"]) if self.ending["kind"] == kinds.E_OUTCOME else None

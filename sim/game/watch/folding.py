@@ -3,8 +3,8 @@
 from collections.abc import Callable
 
 from sim.game.watch.episodes import Episode, is_about_troops
-from sim.vocab import kinds
-from sim.world.layout import World
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import World
 
 
 def asks_little(episode: Episode) -> bool:

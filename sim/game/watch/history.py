@@ -8,7 +8,6 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.engine.run import Drained, Ruling, Run
 from sim.game.core.players import PERSON
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.story_readings import NamedEnding, named_ending_of
@@ -16,19 +15,20 @@ from sim.game.session import Game
 from sim.game.watch.episodes import MUSTER, Episode
 from sim.game.watch.folding import asks_little, has_unopposed_troops, is_invasion_with_appeal, is_unopposed_aid
 from sim.game.watch.story import Morning, Story
-from sim.history.late_start import history_with
-from sim.history.recorded_decisions import Occasion
-from sim.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
-from sim.report.invented_names import Name
-from sim.report.leaders import Leaders
-from sim.report.narrator import FOLLOWED
-from sim.report.script import WITHOUT_FIGHT
-from sim.report.sentences import EventContext
+from sim.narration.invented_names import Name
+from sim.narration.leaders import Leaders
+from sim.narration.narrator import FOLLOWED
+from sim.narration.script import WITHOUT_FIGHT
+from sim.narration.sentences import EventContext
+from sim.rules.engine.run import Drained, Ruling, Run
+from sim.rules.orders.order_log import EDIT_KEYS, EDIT_KIND, Desk, OrderRefused, Orders
+from sim.rules.vocab import kinds
 from sim.scenario.load import load
 from sim.scenario.merging.voting import CRISIS_MATTERS
 from sim.scenario.own_entries import own_entries
+from sim.scenario.record.late_start import history_with
+from sim.scenario.record.recorded_decisions import Occasion
 from sim.scenario.start import Start
-from sim.vocab import kinds
 
 MOST_ADDED = 20
 """How many of an author's crises are looked for, since an event may repeat without end."""

@@ -7,8 +7,8 @@ from sim.game.session import Game
 from sim.game.storage.copies import copy_of
 from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Morning, Story
-from sim.vocab import kinds
-from sim.world.layout import World
+from sim.rules.vocab import kinds
+from sim.rules.world.layout import World
 
 
 def _outbreaks_before(world: World, events: np.ndarray) -> np.ndarray:

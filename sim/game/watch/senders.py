@@ -4,11 +4,11 @@ from collections.abc import Callable, Iterator
 
 import numpy as np
 
-from sim.charter.contributions import ANSWER_YES
 from sim.game.watch.episodes import MUSTER, Contingent, Episode, merge_contingents
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
-from sim.world.layout import World
+from sim.rules.charter.contributions import ANSWER_YES
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.layout import World
 
 
 def force_index(world: World, order: np.record) -> int:

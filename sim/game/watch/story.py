@@ -7,18 +7,18 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.run import Ruling
 from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
 from sim.game.watch.senders import with_senders
-from sim.history.late_start import past_of
-from sim.history.recorded_decisions import Occasion, crises_of
-from sim.report.invented_names import Name
-from sim.report.script import WITHOUT_FIGHT
+from sim.narration.invented_names import Name
+from sim.narration.script import WITHOUT_FIGHT
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import deals, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting, World
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import deals, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting, World
+from sim.scenario.record.late_start import past_of
+from sim.scenario.record.recorded_decisions import Occasion, crises_of
 
 SERIOUS, GRAVE = 0.4, 0.6
 """The intensities from which a member's fight is shown if it appeals, and even if it does not."""

@@ -5,12 +5,12 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from sim.engine.run import Run
 from sim.game.forecasting.hidden_information import fork_rng_key
 from sim.game.watch.episodes import Episode, find_again, has_stands
 from sim.game.watch.history import History, RuleChange, logs_of
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.evaluate import Expression
-from sim.vocab import kinds
 
 CONTINUATIONS, HISTORIES = 300, 200
 STRETCH = 45

@@ -13,9 +13,9 @@ import pygame
 
 from sim.gui.kit.graphemes import clean_line, is_right_to_left, split_graphemes
 from sim.gui.kit.theme import Colour
-from sim.utils.alphabet import ALPHABET
 from sim.utils.asset_paths import asset
-from sim.utils.font_files import FALLBACK, MAIN, FontFile, is_built_in, is_drawable
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.font_files import FALLBACK, MAIN, FontFile, is_built_in, is_drawable
 
 WEIGHTS = {"regular": "Regular", "medium": "Medium", "bold": "SemiBold"}
 NO_LETTER = "\uffff"

@@ -20,17 +20,17 @@ from sim.gui.map.modes import ModeResult
 from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import membership
 from sim.gui.number_format import format_number
-from sim.presentation.flags import flag_code
-from sim.report.names import sentence_case
-from sim.scenario.base_sites import towns_in
+from sim.narration.names import sentence_case
+from sim.rules.vocab import contingents, kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.number_format import percent
+from sim.rules.vocab.theatre import CONTESTED, LOST
+from sim.scenario.geography.base_sites import towns_in
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.maps import Regions
 from sim.scenario.models.schema import Scenario
-from sim.vocab import contingents, kinds
-from sim.vocab.calendar import NEVER
-from sim.vocab.number_format import percent
-from sim.vocab.theatre import CONTESTED, LOST
+from sim.utils.countries.flags import flag_code
 
 VEHICLES = {contingents.ROAD: "truck", contingents.SEA: "ship"}
 WAYS = (kinds.MOBILISING, kinds.MOVING, kinds.WITHDRAWING)

@@ -2,11 +2,11 @@
 
 from pathlib import Path
 
-from sim.scenario.atlas import SEA as SEA
-from sim.scenario.atlas import Atlas as Atlas
-from sim.scenario.atlas import AtlasError as AtlasError
-from sim.scenario.atlas import load as load
-from sim.scenario.atlas import shipped_atlas
+from sim.scenario.geography.atlas import SEA as SEA
+from sim.scenario.geography.atlas import Atlas as Atlas
+from sim.scenario.geography.atlas import AtlasError as AtlasError
+from sim.scenario.geography.atlas import load as load
+from sim.scenario.geography.atlas import shipped_atlas
 from sim.scenario.models.maps import Regions
 from sim.utils.asset_paths import asset
 
@@ -15,7 +15,7 @@ def atlas(regions: Regions = ()) -> Atlas:
     """Return the shipped atlas with some regions cut out of it. Raises AtlasError when its file is missing or damaged."""
     if not regions:
         return shipped_atlas()
-    from sim.scenario.border_cutting import cut  # deferred: imports Shapely
+    from sim.scenario.geography.border_cutting import cut  # deferred: imports Shapely
 
     return cut(regions).atlas
 

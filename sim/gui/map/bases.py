@@ -1,7 +1,7 @@
 """Position bases that have no coordinates: at a town in the base's name, or else in a ring around the host's capital.
 
-`sim.scenario.base_sites` finds the town. A marker that would cover the capital is moved outwards, within the country, so that
-both stay readable.
+`sim.scenario.geography.base_sites` finds the town. A marker that would cover the capital is moved outwards, within the country,
+so that both stay readable.
 """
 
 import math
@@ -11,7 +11,7 @@ import numpy as np
 
 from sim.gui.map.atlas import atlas
 from sim.gui.map.marker_data import Place
-from sim.scenario.base_sites import SAME, main_site, towns_in
+from sim.scenario.geography.base_sites import SAME, main_site, towns_in
 from sim.scenario.models.maps import Regions
 
 SLOTS = ((1.4, -1.0), (-1.5, -0.9), (1.7, 0.9), (-1.7, 1.0), (0.2, -1.6), (2.6, -0.2), (-2.7, 0.1), (0.9, -0.5), (-0.9, -0.5))

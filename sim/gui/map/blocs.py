@@ -11,8 +11,8 @@ import numpy as np
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.modes import ModeResult
 from sim.gui.map.territory_styles import ALLIED_UNION, UNION, WASTELAND, Look, membership
+from sim.rules.vocab import kinds
 from sim.scenario.models.maps import MapEntry
-from sim.vocab import kinds
 
 LEGEND_ROOM = 10
 """The number of styles that fit into the legend."""

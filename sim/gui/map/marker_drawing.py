@@ -11,7 +11,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.map.lettering import HALO, haloed
 from sim.gui.map.marker_data import Base, Capital, CrisisMarker, ForceMarker, Mission
 from sim.gui.map.protocols import MarkCanvas
-from sim.vocab.number_format import percent
+from sim.rules.vocab.number_format import percent
 
 SEVERE = (238, 84, 72)
 LONGEST = 170.0

@@ -10,8 +10,8 @@ from sim.game.core.snapshot import Snapshot
 from sim.gui.i18n import translate
 from sim.gui.map.territory_styles import Look, membership, ramp
 from sim.gui.number_format import format_number
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
 
 SEAT_LOOKS = {
     kinds.SIGNATORY: "accession", kinds.MEMBER: "member", kinds.SUSPENDED: "suspended", kinds.FROZEN: "suspended",

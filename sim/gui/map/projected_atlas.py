@@ -10,7 +10,7 @@ import numpy as np
 
 from sim.gui.map.atlas import Atlas
 from sim.gui.map.projections import CUT, Domain, Projection
-from sim.scenario.map_lines import Polylines
+from sim.scenario.geography.map_lines import Polylines
 
 
 class Figures(NamedTuple):

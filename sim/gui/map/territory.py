@@ -4,9 +4,9 @@ import numpy as np
 
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.atlas import Atlas, atlas
-from sim.scenario.build_world import AS_DATED
-from sim.scenario.land_claims import LandClaims
+from sim.scenario.geography.land_claims import LandClaims
 from sim.scenario.models.maps import MapEntry
+from sim.scenario.tables.world import AS_DATED
 
 
 class Territory(LandClaims):

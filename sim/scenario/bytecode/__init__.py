@@ -1,1 +1,1 @@
-"""Compile a scenario's conditions, events and cards to instructions for `sim.script`."""
+"""Compile a scenario's conditions, events and cards to instructions for `sim.rules.script`."""

@@ -1,17 +1,17 @@
 """Interval analysis of compiled conditions: bound the value of an expression over all possible world states.
 
-The instructions are interpreted as in `sim.script.interpreter`, with an interval in each register instead of a number. A Boolean
-is an interval within 0 to 1. The result is conservative: values outside the interval are impossible, but those inside may be too,
-so only "never" and "always" are certain.
+The instructions are interpreted as in `sim.rules.script.interpreter`, with an interval in each register instead of a number. A
+Boolean is an interval within 0 to 1. The result is conservative: values outside the interval are impossible, but those inside may
+be too, so only "never" and "always" are certain.
 """
 
 import math
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import OPCODES
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.script.opcodes import OPCODES
 
 
 class Bounds(NamedTuple):

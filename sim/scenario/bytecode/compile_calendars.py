@@ -1,18 +1,18 @@
-"""Compile a calendar into the rows of its static tables (`sim.world.tables.calendars`)."""
+"""Compile a calendar into the rows of its static tables (`sim.rules.world.tables.calendars`)."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import A_TRUTH
+from sim.rules.vocab import calendars
+from sim.rules.world.rng_keys import hash_id
 from sim.scenario.models.calendars import AskEntry, CalendarEntry
 from sim.scenario.models.effects.base import Encoder
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.reader.document import KeyPath
-from sim.script import opcodes
-from sim.script.opcodes import A_TRUTH
-from sim.vocab import calendars
-from sim.world.rng_keys import hash_id
 
 ORDER_IN_DAY = (
     calendars.ACT,

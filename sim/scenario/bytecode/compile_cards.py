@@ -8,6 +8,9 @@ from functools import reduce
 from types import MappingProxyType
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
+from sim.rules.vocab.cards import ALLIANCE, ANSWERED, ASKED, BASE, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.bytecode.expression_history import HISTORY
 from sim.scenario.bytecode.expressions import compile_condition, conjunction
@@ -27,9 +30,6 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.models.triggers import RateEntry
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
-from sim.script import opcodes
-from sim.script.opcodes import A_NUMBER, A_TRUTH
-from sim.vocab.cards import ALLIANCE, ANSWERED, ASKED, BASE, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 
 Key = tuple[str, ...]
 """A part of a card: `()` for its own condition, or the path to a condition or to a list of effects."""

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable, Mapping
 
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
 from sim.scenario.bytecode.bounds import expression_bounds
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.models.clauses import OTHERS
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath
-from sim.script.opcodes import A_NUMBER, A_TRUTH
 
 
 def compile_clauses(scenario: Scenario, lookup: Lookup, put: Callable[[list[Instruction]], int]) -> Mapping[KeyPath, int]:

@@ -3,19 +3,19 @@
 from collections.abc import Callable
 from typing import NamedTuple
 
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
+from sim.rules.vocab import goals
+from sim.rules.world.tables.goals import GOAL_DEFINITIONS, GOAL_WANTS
+from sim.rules.world.tables.quantities import ORGANISATION, STATE
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.goal_analysis import Want, wants_in
 from sim.scenario.models.encoder import Instruction, Lookup
 from sim.scenario.models.goals import GenericGoal, GoalSource, goals_of
 from sim.scenario.models.schema import Scenario
-from sim.script.opcodes import A_NUMBER, A_TRUTH
-from sim.vocab import goals
-from sim.world.tables.goals import GOAL_DEFINITIONS, GOAL_WANTS
-from sim.world.tables.quantities import ORGANISATION, STATE
 
 
 class Definition(NamedTuple):
-    """A row of `sim.world.tables.goals.GOAL_DEFINITIONS`."""
+    """A row of `sim.rules.world.tables.goals.GOAL_DEFINITIONS`."""
 
     number: int
     way: int

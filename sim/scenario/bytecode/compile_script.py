@@ -8,6 +8,13 @@ import math
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import HIGHEST_RATE, NEVER, YEARS_IN_WEEK
+from sim.rules.vocab.readings import OVER_WEEKS, TRUTHS
+from sim.rules.world.rng_keys import hash_id, highest_word, part_of_key
+from sim.rules.world.tables.script import DRAWS, INSTRUCTIONS, SCRIPT
 from sim.scenario.bytecode.bounds import expression_bounds
 from sim.scenario.bytecode.compile_calendars import CompiledCalendar, compile_calendar
 from sim.scenario.bytecode.compile_clauses import compile_clauses
@@ -25,20 +32,13 @@ from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.triggers import HOOK, RateEntry
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
-from sim.script import opcodes
-from sim.script.opcodes import A_NUMBER, A_TRUTH
-from sim.vocab import kinds
-from sim.vocab.calendar import HIGHEST_RATE, NEVER, YEARS_IN_WEEK
-from sim.vocab.readings import OVER_WEEKS, TRUTHS
-from sim.world.rng_keys import hash_id, highest_word, part_of_key
-from sim.world.tables.script import DRAWS, INSTRUCTIONS, SCRIPT
 
 STORY_SORTS = {"share": (A_TRUTH,), "mean": (A_NUMBER, A_TRUTH), "given": (A_TRUTH,)}
 """The expression keys of an `expect` entry, with the value types allowed for each."""
 
 
 class ScriptRow(NamedTuple):
-    """One event (`sim.world.tables.script.SCRIPT`)."""
+    """One event (`sim.rules.world.tables.script.SCRIPT`)."""
 
     number: int
     trigger: int
@@ -68,7 +68,7 @@ class ScriptRow(NamedTuple):
 
 
 class DrawRow(NamedTuple):
-    """A hazard of the script (`sim.world.tables.script.DRAWS`)."""
+    """A hazard of the script (`sim.rules.world.tables.script.DRAWS`)."""
 
     event: int
     key: int
@@ -103,7 +103,7 @@ class Script(NamedTuple):
         return any(opcodes.SHIFT <= row.op <= opcodes.SET and row.c == opcodes.named("lift") for row in self.instructions)
 
     def listeners(self) -> list[tuple[int, int]]:
-        """Return the sorted (event kind, event index) pairs of hook-triggered events (`sim.world.tables.script.LISTENERS`)."""
+        """Return the sorted (event kind, event index) pairs of hook-triggered events (`world.tables.script.LISTENERS`)."""
         return sorted((row.hook, index) for index, row in enumerate(self.events) if row.trigger == opcodes.BY_HOOK)
 
 

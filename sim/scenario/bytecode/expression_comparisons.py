@@ -3,6 +3,8 @@
 import ast
 from datetime import date
 
+from sim.rules.script import opcodes
+from sim.rules.world.tables.quantities import A_DATE, A_TRUTH
 from sim.scenario.bytecode.expression_functions import (
     FUNCTIONS,
     NAMED_VALUES,
@@ -14,8 +16,6 @@ from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import shorten
 from sim.scenario.models.suggestions import remedy_for_day
-from sim.script import opcodes
-from sim.world.tables.quantities import A_DATE, A_TRUTH
 
 COMPARISONS: dict[type[ast.cmpop], int] = {
     ast.Eq: opcodes.EQUAL,

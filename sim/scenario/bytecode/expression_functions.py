@@ -1,10 +1,10 @@
 """The vocabulary of expressions: functions, quantifiers and bare names, with their signatures."""
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import OPCODES, Operation
+from sim.rules.vocab import history, kinds, theatre
+from sim.rules.world.tables.quantities import A_DATE, A_NUMBER, A_REGIME, A_STATUS, A_TRUTH, AN_INSTRUMENT, AN_OUTCOME
 from sim.scenario.models.rungs import HELP
-from sim.script import opcodes
-from sim.script.opcodes import OPCODES, Operation
-from sim.vocab import history, kinds, theatre
-from sim.world.tables.quantities import A_DATE, A_NUMBER, A_REGIME, A_STATUS, A_TRUTH, AN_INSTRUMENT, AN_OUTCOME
 
 _ASKED = [(number, row) for number, row in enumerate(OPCODES) if row.group in ("quantity", "question") and row.takes]
 FUNCTIONS: dict[str, tuple[tuple[int, Operation], ...]] = {

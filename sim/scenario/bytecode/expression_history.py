@@ -6,12 +6,12 @@ it evaluates the condition.
 
 import ast
 
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH, OPCODES
 from sim.scenario.bytecode.expression_parser import NAME
 from sim.scenario.bytecode.expression_steps import ExpressionType, InstructionBuilder
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import Instruction
-from sim.script.opcodes import A_NUMBER, A_TRUTH, OPCODES
 
 HISTORY = len(OPCODES)
 """The opcode of a placeholder. Its operand `a` is an index into `Lookup.history_calls`."""

@@ -3,12 +3,12 @@
 import ast
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
 from sim.scenario.bytecode.expression_functions import QUANTIFIER_SIGNATURES, QUANTIFIERS
 from sim.scenario.bytecode.expression_steps import CompilationAborted, ExpressionType, InstructionBuilder
 from sim.scenario.errors import quote
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.script.opcodes import A_NUMBER, A_TRUTH
 
 DOMAINS = "write states, organisations, a group, members(organisation) or neighbours(state)"
 OVER = {"members": "organisation", "neighbours": "state"}

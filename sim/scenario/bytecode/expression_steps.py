@@ -3,10 +3,10 @@
 import ast
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.world.tables.quantities import A_TRUTH
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.reader.document import KeyPath
-from sim.script import opcodes
-from sim.world.tables.quantities import A_TRUTH
 
 
 class CompilationAborted(Exception):

@@ -2,13 +2,17 @@
 
     member(KGZ, CSTO) and stability(KGZ) < 0.4 and not fired(osh-2010)
 
-The text is parsed by Python's parser but never evaluated by Python; the only output is instructions of `sim.script.opcodes`. All
-errors in a text are reported together, each with its column.
+The text is parsed by Python's parser but never evaluated by Python; the only output is instructions of
+`sim.rules.script.opcodes`. All errors in a text are reported together, each with its column.
 """
 
 import ast
 import math
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import OPCODES, REGISTERS, Operation
+from sim.rules.vocab.cards import ME
+from sim.rules.world.tables.quantities import A_NUMBER, A_TRUTH, FLAG, VARIABLE
 from sim.scenario.bytecode.expression_comparisons import COMPARISONS, Comparisons
 from sim.scenario.bytecode.expression_functions import (
     FUNCTIONS,
@@ -27,10 +31,6 @@ from sim.scenario.errors import did_you_mean, nearest, quote
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import ENDING, FACT, Instruction, Lookup
 from sim.scenario.reader.document import KeyPath
-from sim.script import opcodes
-from sim.script.opcodes import OPCODES, REGISTERS, Operation
-from sim.vocab.cards import ME
-from sim.world.tables.quantities import A_NUMBER, A_TRUTH, FLAG, VARIABLE
 
 MAX_DEPTH = 100
 """Maximum nesting depth."""

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import goals, kinds
+from sim.rules.world.law import CLAUSE
+from sim.rules.world.tables.quantities import ORGANISATION, STATE
 from sim.scenario.models.encoder import Instruction, Lookup
-from sim.script import opcodes
-from sim.vocab import goals, kinds
-from sim.world.law import CLAUSE
-from sim.world.tables.quantities import ORGANISATION, STATE
 
 GRANTED_BY, HEADS, ARREARS, TROOPS_ABROAD = map(opcodes.named, ("granted_by", "heads", "arrears", "troops_abroad"))
 RISING, FALLING = (opcodes.GREATER, opcodes.AT_LEAST), (opcodes.LESS, opcodes.AT_MOST)
@@ -27,7 +27,7 @@ OF_ITSELF = {
 
 
 class Want(NamedTuple):
-    """A row of `sim.world.tables.goals.GOAL_WANTS`."""
+    """A row of `sim.rules.world.tables.goals.GOAL_WANTS`."""
 
     kind: int
     subject: int

@@ -10,13 +10,13 @@ import math
 from collections.abc import Iterable, Sequence
 from datetime import date
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.tables.quantities import REGISTER
 from sim.scenario.bytecode.bounds import ARITHMETIC, COMPARISONS, NO, YES, Bounds, Known, nothing_known, range_of
 from sim.scenario.bytecode.expression_history import HISTORY
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
-from sim.world.tables.quantities import REGISTER
 
 MOST_STEPS = 20_000
 """Maximum number of instructions explored. Beyond it, the conditions count as possible."""

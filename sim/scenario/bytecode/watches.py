@@ -1,13 +1,13 @@
-"""Find the values that weekly checks read and the thresholds that they compare them with (`sim.script.watch`)."""
+"""Find the values that weekly checks read and the thresholds that they compare them with (`sim.rules.script.watch`)."""
 
 import math
 from collections.abc import Iterator, Sequence
 from datetime import MAXYEAR, MINYEAR, date
 from typing import NamedTuple
 
+from sim.rules.script import opcodes
+from sim.rules.world.tables.script import CHECKS, LEVELS
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.world.tables.script import CHECKS, LEVELS
 
 COMPARISONS = range(opcodes.EQUAL, opcodes.AT_LEAST + 1)
 READINGS = range(opcodes.FIRST_QUANTITY, opcodes.LAST_READING + 1)
@@ -16,14 +16,14 @@ Subject = tuple[int, int, int]
 
 
 class CheckRow(NamedTuple):
-    """A weekly check (`sim.world.tables.script.CHECKS`)."""
+    """A weekly check (`sim.rules.world.tables.script.CHECKS`)."""
 
     event: int = -1
     reading: int = -1
 
 
 class LevelRow(NamedTuple):
-    """A threshold with which a check compares a value (`sim.world.tables.script.LEVELS`)."""
+    """A threshold with which a check compares a value (`sim.rules.world.tables.script.LEVELS`)."""
 
     check: int
     below: float

@@ -8,8 +8,8 @@ from sim.scenario.errors import Diagnostic, SourceLocation
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES, is_by_language
 from sim.scenario.reader.merged_source import MergedSource
+from sim.utils.language.translation import get_language, names_in
 from sim.utils.placeholders import fill_placeholders
-from sim.utils.translation import get_language, names_in
 
 PROSE = ("title", "plain_title", "narrative", "text", "note", "source", "briefing", "summary", "credit")
 """Keys that hold display text, in which only `{it}` is substituted (by a name) and a bare "it" is left alone."""

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
-from sim.scenario.foreign_columns import ColumnFilter
+from sim.scenario.geography.foreign_columns import ColumnFilter
 from sim.scenario.merging.authorship import files_in
 from sim.scenario.merging.cuts import TAKEN_OUT, Cut, cut_entries, path_of
 from sim.scenario.merging.inherited_game import GAME, changes_of_nothing, first_difference, fit_to_span, mark_differences

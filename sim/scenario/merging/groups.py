@@ -4,12 +4,12 @@ from collections.abc import Iterator
 from itertools import product
 from typing import Any
 
+from sim.rules.world.tables.quantities import FROM_DATES, PAIR, REGISTER, STATE
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.assembly import TemplateLayer, as_mapping, assemble
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.pair_keys import split_pair
-from sim.world.tables.quantities import FROM_DATES, PAIR, REGISTER, STATE
 
 STATE_LISTS = frozenset({
     "neighbours", "between", "patrons", "open_to", "veto", "always", "from", "to", "on", "through", "states", "tabled_by",

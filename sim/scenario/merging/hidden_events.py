@@ -7,12 +7,12 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from sim.rules.vocab.cards import ALLIANCE, LEADER, ME, WHOM
 from sim.scenario.merging.assembly import Assembled, LayerMerger, TemplateLayer
 from sim.scenario.models.card_logic.card_conditions import join_conditions
 from sim.scenario.models.card_logic.card_events import TRIGGER_NOTE, hidden_event_id, needs_event, trigger_event_id
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
-from sim.vocab.cards import ALLIANCE, LEADER, ME, WHOM
 
 NAMING = (
     "state",

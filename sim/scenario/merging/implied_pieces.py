@@ -6,10 +6,10 @@ They are looked for only after an unknown piece has been reported, so other scen
 import re
 from collections.abc import Iterable
 
+from sim.rules.vocab.cards import LEADER, ME, WHOM
 from sim.scenario.errors import Diagnostic
 from sim.scenario.models.maps import PieceEntry
 from sim.scenario.models.schema import Scenario
-from sim.vocab.cards import LEADER, ME, WHOM
 
 _QUOTED = re.compile(r'"([^"]+)"')
 
@@ -21,7 +21,7 @@ def implied_pieces(scenario: Scenario, faults: Iterable[Diagnostic]) -> dict[str
         named |= scenario.states.keys()
     names = {name: entry.name for name, entry in (*scenario.map.borders.items(), *scenario.states.items())}
     if named - names.keys():
-        from sim.scenario.atlas import shipped_atlas  # deferred: imports NumPy
+        from sim.scenario.geography.atlas import shipped_atlas  # deferred: imports NumPy
 
         atlas = shipped_atlas()
         names = dict.fromkeys(atlas.owners) | dict(zip(atlas.pieces, atlas.names, strict=True)) | names

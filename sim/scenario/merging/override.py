@@ -9,6 +9,7 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
+from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
 from sim.scenario.merging.authorship import OPTION
 from sim.scenario.merging.state_names import settle_states
@@ -27,7 +28,6 @@ from sim.scenario.reader.renamed_keys import follow_path, rename_path
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.utils.deprecation import warn_deprecated
-from sim.world.parameters import PARAMETERS
 
 FIXED = ("format", "include", "extends", "remove", "replace")
 """Keys that control how files are read. They cannot be overridden, because overrides apply after reading."""

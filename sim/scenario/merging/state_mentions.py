@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterator
 from typing import Any, Literal, NamedTuple
 
+from sim.rules.world.tables.quantities import STATE
 from sim.scenario.bytecode.expression_functions import FUNCTIONS
 from sim.scenario.bytecode.expression_quantifiers import OVER
 from sim.scenario.merging.assembly import PROSE
 from sim.scenario.merging.groups import BY_STATE, STATE_LISTS, TAKES
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.reader.document import KeyPath
-from sim.world.tables.quantities import STATE
 
 STATE_KEYS = frozenset({
     "about", "aggressor", "base", "by", "by_request_of", "chair", "commander", "control", "decider", "for", "heir", "held_by",

@@ -7,7 +7,7 @@ charter then omits the defaults, and an amendment contains only what differs fro
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from sim.vocab import law
+from sim.rules.vocab import law
 
 DEFAULTS: dict[str, Any] = {
     "exclusivity": "none", "no_force_between_members": True, "consultation": True, "stability_threats": False,

@@ -1,9 +1,9 @@
 """Parameters and charter keys that an earlier release had and that no rule reads any longer."""
 
+from sim.rules.world.params.retired import UNUSED_PARAMETERS
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
-from sim.world.params.retired import UNUSED_PARAMETERS
 
 RETIRED_PARAMETERS = (
     "war_attrition", "war_attrition_most", "war_repulse", "ally_weight", "insurgency_men", "insurgency_force_ratio",

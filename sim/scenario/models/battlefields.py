@@ -2,7 +2,7 @@
 
 Layouts are per kind because a mountain insurgency, a siege of parliament and a border clash contest different things, but much
 the same ones in every country. The worth, cover and civilian exposure of each kind of location are set by judgement, tuned
-together with the constants of `sim.theatre` against documented crises.
+together with the constants of `sim.rules.fights` against documented crises.
 """
 
 import math
@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from sim.rules.vocab import theatre as words
+from sim.rules.world.rng_keys import hash_id
 from sim.scenario.models.crises import At, CrisisEffect, PlaceEntry
 from sim.scenario.models.fronts import Country, Front, km_between
 from sim.scenario.models.protocols import ScenarioView, StateView
-from sim.vocab import theatre as words
-from sim.world.rng_keys import hash_id
 
 SCENE, CENTRE, CAPITAL, LARGEST = range(4)
 """Anchors of a layout's locations.
@@ -227,7 +227,7 @@ def is_against_government(crisis: CrisisEffect) -> bool:
 
 def layout_of(kind: str) -> int:
     """Return the key in `LAYOUTS` for a kind of crisis, or 0 if it has no layout."""
-    from sim.vocab import kinds
+    from sim.rules.vocab import kinds
 
     return words.LAYOUT_OF[kinds.CRISIS_KINDS.index(kind)]
 
@@ -352,7 +352,7 @@ def sites_anywhere(state_id: str, state: StateView) -> Iterator[Site]:
 
 
 def distance_degrees(first: At, second: At) -> float:
-    """Return the distance in degrees of latitude, as in `sim.theatre.marches`. It is accurate enough within a country."""
+    """Return the distance in degrees of latitude, as in `sim.rules.fights.marches`. It is accurate enough within a country."""
     middle = math.radians((first[1] + second[1]) / 2)
     # Rounded so that the last bit of the system's cosine cannot decide between equally distant towns.
     return round(math.hypot((first[0] - second[0]) * math.cos(middle), first[1] - second[1]), 9)

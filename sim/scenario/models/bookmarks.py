@@ -5,12 +5,12 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, model_validator
 
+from sim.rules.vocab import cards as words
 from sim.scenario.models.common import Day, Identifier, Share, Strict
 from sim.scenario.models.crises import At
 from sim.scenario.models.objectives import DIFFICULTIES, Difficulty, GoalEntry, Level100
 from sim.scenario.models.pictures import SCENES, Scene
 from sim.scenario.models.short_text import Line, Said, Story, Title
-from sim.vocab import cards as words
 
 if TYPE_CHECKING:
     Office = str

@@ -5,12 +5,12 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
+from sim.rules.vocab import calendars
 from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.objectives import Expression, Level100
 from sim.scenario.models.rungs import TroopRung
 from sim.scenario.models.short_text import AnswerTitle, Label, Line, Said, Story, Title
-from sim.vocab import calendars
 
 Deed = Annotated[Text | None, Field(description="the same for the article, as an infinitive: `to lease its railways`")]
 Logits = Annotated[float, Field(ge=-10, le=10)]

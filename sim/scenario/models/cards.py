@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 from pydantic import Field, ValidationInfo, field_validator, model_validator
 
+from sim.rules.vocab import cards as words
 from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.card_logic.card_guards import After, FollowsEntry, FormerGuard, Guarded
 from sim.scenario.models.common import Day, Days, Identifier, Strict, Text
@@ -22,7 +23,6 @@ from sim.scenario.models.rungs import lengthen, shorten
 from sim.scenario.models.short_text import AnswerTitle, Line, Said, Story, Title
 from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
 from sim.scenario.reader.document import KeyPath
-from sim.vocab import cards as words
 
 if TYPE_CHECKING:
     Office = str

@@ -1,4 +1,4 @@
-"""Convert a charter to numeric clauses, named as in `sim.world.law`.
+"""Convert a charter to numeric clauses, named as in `sim.rules.world.law`.
 
 A full charter yields every clause. An amendment yields only the clauses that it sets, so that earlier amendments are preserved.
 Both use the mapping defined here.
@@ -7,9 +7,9 @@ Both use the mapping defined here.
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from sim.rules.vocab import kinds, law
 from sim.scenario.models.charters import MATTERS, MEASURES, Charter, Vote, allowed, bits_of, up_to
 from sim.scenario.models.protocols import NameIndex
-from sim.vocab import kinds, law
 
 NOBODY = -1
 RULES = {

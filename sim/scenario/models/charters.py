@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, model_validator
 
+from sim.rules.vocab import kinds, law
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Cited, Identifier, Share, Strict, unknown_word
 from sim.scenario.models.rungs import MEASURES
-from sim.vocab import kinds, law
 
 MATTERS = ("use_of_force", "aid", "statement", "accession", "amendment", "procedure", "recognition", "foreign_base", "sanctions",
            "suspension")  # fmt: skip

@@ -22,10 +22,10 @@ from pydantic import (
 )
 from pydantic_core import PydanticCustomError
 
+from sim.rules.vocab import kinds, law
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.reader.document import IDENTIFIER
 from sim.scenario.reader.languages import LANGUAGE_CODES
-from sim.vocab import kinds, law
 
 Identifier = Annotated[
     str, Field(pattern=f"^{IDENTIFIER.pattern}$", description="letters, digits, `_` and `-`; begins with a letter")

@@ -4,8 +4,8 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 from pydantic import Field, model_validator
 
+from sim.rules.vocab import theatre as words
 from sim.scenario.models.common import CrisisKind, Day, Identifier, Positive, Quantity, Share, Strict, Text
-from sim.vocab import theatre as words
 
 LONGEST_LINK = 5000
 """The most km that a scenario may state for a link of a front."""

@@ -4,13 +4,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
-from sim.scenario.models.protocols import NameIndex, ScenarioView
-from sim.scenario.reader.document import KeyPath
-from sim.scenario.reader.merged_source import MergedSource
-from sim.vocab import kinds, law
-from sim.world.law import CLAUSE, FIRST_GENERAL
-from sim.world.tables.quantities import (
+from sim.rules.vocab import kinds, law
+from sim.rules.world.law import CLAUSE, FIRST_GENERAL
+from sim.rules.world.tables.quantities import (
     ASK,
     BASE,
     CASE,
@@ -27,6 +23,10 @@ from sim.world.tables.quantities import (
     UNIT,
     VARIABLE,
 )
+from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
+from sim.scenario.models.protocols import NameIndex, ScenarioView
+from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.merged_source import MergedSource
 
 VOCABULARIES = {MATTER: kinds.MATTERS, CASE: law.CASES, CHARTER_CLAUSE: tuple(one.name for one in CLAUSE[:FIRST_GENERAL])}
 """The argument types whose values are the same in every scenario."""
@@ -44,7 +44,7 @@ def plural(sort: str) -> str:
 
 
 class Instruction(NamedTuple):
-    """One instruction (`sim.world.tables.script.INSTRUCTIONS`)."""
+    """One instruction (`sim.rules.world.tables.script.INSTRUCTIONS`)."""
 
     op: int
     a: int = 0

@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from sim.rules.vocab import theatre as words
 from sim.scenario.models.crises import At
 from sim.scenario.models.protocols import StateView
-from sim.vocab import theatre as words
 
 SEA = "sea"
 """The key of `approaches` for a state's coasts."""

@@ -7,12 +7,12 @@ from typing import Literal, NamedTuple
 
 from pydantic import Field
 
+from sim.rules.vocab import goals
+from sim.rules.world.rng_keys import hash_id
 from sim.scenario.models.objectives import Expression, GoalEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.translations import BuiltInTexts
 from sim.scenario.reader.document import KeyPath
-from sim.vocab import goals
-from sim.world.rng_keys import hash_id
 
 GENERIC_FILE = Path(__file__).parents[1] / "data" / "goals.yaml"
 

@@ -4,9 +4,9 @@ from typing import Annotated, Literal
 
 from pydantic import BeforeValidator, Field
 
+from sim.rules.vocab import history
+from sim.rules.world.tables.history import REFERENCE_INPUTS
 from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict, Text
-from sim.vocab import history
-from sim.world.tables.history import REFERENCE_INPUTS
 
 Regime = Literal[history.REGIMES[1:]]  # type: ignore[valid-type]
 Pair = Annotated[tuple[Identifier, Identifier], Field(strict=False)]

@@ -10,19 +10,19 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds, law
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.tables.quantities import RESOURCE_SORTS
 from sim.scenario.models.battlefields import name_of
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import bodies, choice_in, messages
 from sim.scenario.models.effects.states import renames_in
 from sim.scenario.models.schema import EventEntry, Scenario
-from sim.script import opcodes
-from sim.utils.alphabet import ALPHABET
 from sim.utils.countries.state_lookup import state_id
-from sim.utils.translation import translate
-from sim.vocab import kinds, law
-from sim.vocab.calendar import NEVER
-from sim.world.tables.quantities import RESOURCE_SORTS
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.translation import translate
 
 T = TypeVar("T")
 ITS_OWN_RULES = "its own rules"
@@ -311,7 +311,10 @@ class Names:
         return translate("the treaty of {whose}", language, whose=self.called(organisation, day, language))
 
     def article(self, organisation: int, function: int, day: int) -> str:
-        """Return the citation for a legal function (`sim.vocab.law`) on a day; "" for no function, "its own rules" if uncited."""
+        """Return the citation for a legal function (`sim.rules.vocab.law`) on a day.
+
+        It is "" for no function, and "its own rules" if uncited.
+        """
         if function == law.NO_FUNCTION:
             return ""
         if function >= law.ELSEWHERE:  # an article of another organisation, which is then named
@@ -344,7 +347,7 @@ def in_script_order(events: Mapping[str, EventEntry]) -> list[str]:
 
 
 def trigger_of(event: EventEntry) -> int:
-    """Return an event's trigger type (`sim.script.opcodes.TRIGGERS`)."""
+    """Return an event's trigger type (`sim.rules.script.opcodes.TRIGGERS`)."""
     if event.at is not None:
         return opcodes.BY_DATE
     if event.after is not None:

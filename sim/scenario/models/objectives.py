@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Annotated, Literal, get_args
 
 from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 
+from sim.rules.vocab import goals, kinds
+from sim.rules.vocab.cards import LEVELS
 from sim.scenario.models.common import Day, Identifier, Positive, Strict, Text, day_or_word
-from sim.vocab import goals, kinds
-from sim.vocab.cards import LEVELS
 
 if TYPE_CHECKING:
     Level = str
@@ -77,7 +77,7 @@ class GoalEntry(Strict):
 
     @property
     def way(self) -> int:
-        """When the condition must hold (`sim.vocab.goals`)."""
+        """When the condition must hold (`sim.rules.vocab.goals`)."""
         return goals.ALWAYS if self.always else goals.BY_THE_DAY if self.by is not None else goals.ON_THE_DAY
 
     def expression(self, state: str) -> str:

@@ -4,10 +4,10 @@ from typing import Annotated, Any
 
 from pydantic import AfterValidator, BeforeValidator, PlainSerializer, WithJsonSchema
 
+from sim.rules.vocab import cards
 from sim.scenario.models.common import unknown_word
 from sim.scenario.reader import pictures
 from sim.scenario.reader.geojson import in_parts
-from sim.vocab import cards
 
 _PARTS = {"type": "array", "items": {"type": "string"}}
 

@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
+from sim.rules.vocab import readings
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.tables.script import ASKED
 from sim.scenario.models.objectives import END, MeasureEntry, ObjectiveEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath
-from sim.script.opcodes import A_NUMBER, A_TRUTH
-from sim.vocab import readings
-from sim.vocab.calendar import NEVER
-from sim.world.tables.script import ASKED
 
 WORDS = {
     END: readings.AT_END,
@@ -22,7 +22,7 @@ WORDS = {
 
 
 class AskedRow(NamedTuple):
-    """One reading as a row for the engine (`sim.world.tables.script.ASKED`)."""
+    """One reading as a row for the engine (`sim.rules.world.tables.script.ASKED`)."""
 
     way: int
     first: int

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import AfterValidator, BeforeValidator, PlainSerializer
 
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 WRITTEN = {"material_aid": "aid", "rapid_reaction_force": "force", "collective_defence": "defence"}
 """The name in a scenario for each of `kinds.INSTRUMENTS` that differs. The long names of formats 1 to 3 are still read."""

@@ -45,7 +45,7 @@ def with_initial_value(course: tuple[Knot, ...], first_day: int, value: float) -
 
 
 def value_on(course: tuple[Knot, ...], day: int) -> float:
-    """Return the value on a day, linear between knots and constant outside them, as in `sim.dynamics.trends`."""
+    """Return the value on a day, linear between knots and constant outside them, as in `sim.rules.dynamics.trends`."""
     before = course[0]
     for after in course[1:]:
         if before.day >= day:

@@ -5,8 +5,8 @@ from typing import Annotated, NamedTuple
 from pydantic import AfterValidator
 
 from sim.scenario.models.common import Text
+from sim.utils.language.translation import ENGLISH
 from sim.utils.placeholders import measure_text
-from sim.utils.translation import ENGLISH
 
 LONGER = 1.25
 """Factor by which a translation may exceed the English length limit. It is drawn in a smaller font."""

@@ -7,6 +7,8 @@ from contextlib import suppress
 from datetime import date
 from typing import Any
 
+from sim.rules.world.parameters import PARAMETERS
+from sim.rules.world.tables.quantities import REGISTER
 from sim.scenario.errors import nearest, quote
 from sim.scenario.models.effects.quantities import ONLY_SET
 from sim.scenario.models.introspection import Shape
@@ -15,8 +17,6 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.synonyms import meant_word
-from sim.world.parameters import PARAMETERS
-from sim.world.tables.quantities import REGISTER
 
 SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
     "alliance": ("focus", "organisation"),

@@ -4,10 +4,10 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Discriminator, Field, Tag, model_validator
 
+from sim.rules.vocab.events import TARGET
+from sim.rules.vocab.hooks import HOOKS, Hook
 from sim.scenario.models.common import CrisisKind, Identifier, Matter, Strict, unknown_word
 from sim.scenario.models.rungs import Rung
-from sim.vocab.events import TARGET
-from sim.vocab.hooks import HOOKS, Hook
 
 Rate = Annotated[float, Field(ge=0, le=365)]
 

@@ -1,7 +1,7 @@
 """Find and read the PO catalogues that translate a scenario.
 
 A folder has them in `translations/<language>.po`, and a single file `pact.yaml` beside it as `pact.<language>.po`. The entries
-are checked by the same rules as those of the interface (`sim.utils.catalogues`).
+are checked by the same rules as those of the interface (`sim.utils.language.catalogues`).
 """
 
 import hashlib
@@ -20,10 +20,10 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.text_files import FORBIDDEN, MAX_BYTES
 from sim.scenario.reader.yaml_tree import MAX_SCALAR
-from sim.utils import catalogues as entry_checks
-from sim.utils import po_files
-from sim.utils.po_files import Key
-from sim.utils.translation import ENGLISH, find_text_file, get_language, text_folders
+from sim.utils.language import catalogues as entry_checks
+from sim.utils.language import po_files
+from sim.utils.language.po_files import Key
+from sim.utils.language.translation import ENGLISH, find_text_file, get_language, text_folders
 
 FOLDER = "translations"
 Problem = tuple[str, int, str, str, str]

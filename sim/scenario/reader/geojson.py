@@ -1,7 +1,8 @@
 """Read a scenario's borders from GeoJSON (RFC 7946).
 
-Features that the author drew become entries of `map.borders`. Those of a published map are kept for `sim.scenario.published_map`.
-Only the structure is checked here; outlines are repaired in `sim.scenario.outline_shapes`.
+Features that the author drew become entries of `map.borders`. Those of a published map are kept for
+`sim.scenario.geography.published_map`. Only the structure is checked here; outlines are repaired in
+`sim.scenario.geography.outline_shapes`.
 """
 
 import json

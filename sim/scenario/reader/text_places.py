@@ -7,8 +7,8 @@ from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.catalogues import Catalogue, Translations, context_of
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import is_by_language
+from sim.utils.language.translation import names_in
 from sim.utils.placeholders import measure_text
-from sim.utils.translation import names_in
 
 TextLayout = tuple[bool, int | None, dict[Any, Any]]
 """Whether a value is a text, the length limit of its translations, and the layouts of its keys that hold texts."""

@@ -19,8 +19,8 @@ from sim.utils.archives import UNREADABLE, UnsupportedArchive, content_entries, 
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import ENTRY_NAME, usable_folder
 from sim.utils.command_lines import quote_word
-from sim.utils.font_files import ENDINGS as FONTS
 from sim.utils.input_files import note_input
+from sim.utils.language.font_files import ENDINGS as FONTS
 
 ENDING = ".article4world"
 OTHER_ARCHIVES = (".rar", ".7z", ".tar", ".gz", ".tgz", ".bz2", ".xz")

@@ -6,12 +6,13 @@ from collections import OrderedDict
 from datetime import date
 from pathlib import Path
 
-from sim.compiler.sources import rules_digest
-from sim.scenario import build_history, recorded_changes
+from sim.rules.compiler.sources import rules_digest
+from sim.scenario import recorded_changes
 from sim.scenario.models import history_entries
 from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.reference import measurement, record_replay
 from sim.scenario.reference.protocols import BuiltScenario
+from sim.scenario.tables import history as build_history
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
 from sim.utils.file_locks import file_build_lock
 

@@ -10,16 +10,16 @@ from datetime import date
 
 import numpy as np
 
-from sim.living.reference import FASTER, SLOWER
-from sim.scenario.build_history import fill_governments, fill_history
+from sim.rules.living_history.reference import FASTER, SLOWER
+from sim.rules.vocab import history
+from sim.rules.world.layout import Setting
+from sim.rules.world.uncertainty import VALUE
 from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.recorded_changes import changes_of
 from sim.scenario.reference.protocols import BuiltScenario
 from sim.scenario.reference.record_replay import RecordStart, Replay, Subject, replay_record
+from sim.scenario.tables.history import fill_governments, fill_history
 from sim.utils.yaml_wrapping import wrap_yaml
-from sim.vocab import history
-from sim.world.layout import Setting
-from sim.world.uncertainty import VALUE
 
 RUNS = 60
 QUANTILE = 0.05
@@ -30,7 +30,7 @@ PARAMETERS = (
     "feud_cap", "full_turn", "habituation_rate", "hold_legitimacy", "hold_stability", "stakes_power_share", "usual_drift",
     "war_dispute",
 )  # fmt: skip
-"""The parameters that `sim.living.reference` adjusts the chances to."""
+"""The parameters that `sim.rules.living_history.reference` adjusts the chances to."""
 DECISIVE_HELP = 0.25
 """The median help, as the logarithm of its factor on the odds, from which a recorded end rests on it."""
 LEAST_WAR = 0.0005

@@ -2,10 +2,10 @@
 
 from typing import Protocol
 
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
 
 
 class BuiltScenario(Protocol):

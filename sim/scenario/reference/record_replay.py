@@ -5,12 +5,12 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.engine.day import TO_BE_DRAINED, simulate_until
-from sim.engine.risks import raise_to_present_chances, read_event_inputs
-from sim.engine.run import Run
-from sim.vocab import history, kinds
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
+from sim.rules.engine.day import TO_BE_DRAINED, simulate_until
+from sim.rules.engine.risks import raise_to_present_chances, read_event_inputs
+from sim.rules.engine.run import Run
+from sim.rules.vocab import history, kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
 
 STEP = 14
 """Days between two readings of the chances."""

@@ -2,6 +2,7 @@
 
 from datetime import date, timedelta
 
+from sim.rules.vocab import kinds, law
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.calendars import AppealEntry, CalendarEntry
 from sim.scenario.models.charters import Charter, versions_of
@@ -12,7 +13,6 @@ from sim.scenario.models.effects.seats import Invite, Join, Lapse, Leave, Observ
 from sim.scenario.models.rungs import shorten
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.context import MEMBERS, ValidationContext
-from sim.vocab import kinds, law
 
 SETTLING_DAYS = 3
 """Days after an appeal's truce in which its theatre closes and the next visit is prepared."""
@@ -99,8 +99,8 @@ def memberships_of(review: ValidationContext, state: str, day: date) -> list[boo
 
 
 def cases_of(crisis: CrisisEffect, charter: Charter, is_by_member: bool) -> list[str]:
-    """Return a crisis's legal case, as `sim.world.crises.cases` finds it, and the graver one that a ruling could make it."""
-    from sim.world.crises.cases import OF_KIND  # deferred: it imports NumPy, which most checks do without
+    """Return a crisis's legal case, as `sim.rules.world.crises.cases` finds it, and the graver one that a ruling could make."""
+    from sim.rules.world.crises.cases import OF_KIND  # deferred: it imports NumPy, which most checks do without
 
     if is_by_member or not crisis.treaty_territory:
         return ["quarrel" if crisis.treaty_territory else "abroad"]

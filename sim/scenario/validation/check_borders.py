@@ -12,9 +12,11 @@ def check_borders(review: ValidationContext) -> None:
     regions = review.scenario.map.regions
     if not regions:
         return
-    from sim.scenario.atlas import shipped_atlas  # deferred: these import NumPy and Shapely, and few scenarios need them
-    from sim.scenario.border_cutting import cut
-    from sim.scenario.outline_shapes import invalidity, self_crossing
+    from sim.scenario.geography.atlas import (
+        shipped_atlas,  # deferred: these import NumPy and Shapely, and few scenarios need them
+    )
+    from sim.scenario.geography.border_cutting import cut
+    from sim.scenario.geography.outline_shapes import invalidity, self_crossing
 
     known, usable = {*shipped_atlas().pieces, *shipped_atlas().owners}, []
     called = {

@@ -1,9 +1,9 @@
 """Check that each card has at most one trigger, and the keys that go with it."""
 
+from sim.rules.vocab.cards import ASKED
 from sim.scenario.models.cards import CardEntry
 from sim.scenario.models.triggers import RateEntry
 from sim.scenario.validation.context import ValidationContext
-from sim.vocab.cards import ASKED
 
 
 def check_card_triggers(review: ValidationContext) -> None:

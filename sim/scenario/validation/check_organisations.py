@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 
+from sim.rules.vocab import law
 from sim.scenario.models.charters import Vote
 from sim.scenario.models.effects.base import EffectBody
 from sim.scenario.models.effects.organisations import Amend, Force, ProposeAmendment
 from sim.scenario.models.schema import OrganisationEntry
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.context import MEMBERS, ValidationContext
-from sim.vocab import law
 
 HALF = 0.5
 

@@ -6,6 +6,7 @@ Warnings do not prevent a scenario from running.
 
 from collections.abc import Callable
 
+from sim.rules.world.rng_keys import hash_id
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.check_borders import check_borders, check_embedded_size
@@ -31,7 +32,6 @@ from sim.scenario.validation.check_states import check_states
 from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.risks import check_history
 from sim.scenario.validation.sizes import MAX_BYTES, bytes_needed
-from sim.world.rng_keys import hash_id
 
 NUMBERED = (("states", "organisations"), ("events",), ("disputes",), ("units",), ("bases",), ("hazards",))
 """Sections whose ids become RNG keys. Ids within one group must have distinct stable numbers."""

@@ -2,12 +2,12 @@
 
 from dataclasses import dataclass, field
 
+from sim.rules.vocab import kinds
 from sim.scenario.errors import Diagnostic
 from sim.scenario.models.schema import OrganisationEntry, Scenario
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
-from sim.vocab import kinds
 
 MEMBERS = tuple(kinds.SEAT_STATUSES[status] for status in kinds.BELONGING)
 """The statuses that count as belonging to an organisation."""

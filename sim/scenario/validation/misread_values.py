@@ -8,13 +8,13 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.errors import Diagnostic, SourceLocation, quote
 from sim.scenario.models.introspection import SCENARIO, Shape
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.document import Document, Doubt, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.renamed_keys import follow_path
-from sim.world.parameters import PARAMETERS
 
 COUNTS = frozenset(("population", "gdp", "active_military", "personnel", "men", "holders", "inhabitants", "troops", "carries"))
 """Keys in persons or plain USD, where three decimals make no sense."""

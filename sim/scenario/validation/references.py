@@ -7,13 +7,13 @@ References in effects and conditions are checked when those are compiled.
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
+from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
 from sim.scenario.models.suggestions import id_called
 from sim.scenario.reader.document import IDENTIFIER, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.pair_keys import split_pair
 from sim.scenario.validation.pydantic_errors import dotted
-from sim.world.parameters import PARAMETERS
 
 ANY, KEY = "*", "<key>"
 """Pattern wildcards: any entry of a mapping or list, and the key of any entry."""

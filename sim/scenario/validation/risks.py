@@ -3,6 +3,9 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
+from sim.rules.vocab import history
+from sim.rules.world.params.history import HISTORY_PARAMETERS
+from sim.rules.world.tables.history import REFERENCE_INPUTS
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.effects.crises import War
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
@@ -10,9 +13,6 @@ from sim.scenario.models.history_entries import ExplainsEntry, ReferenceEntry
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.context import ValidationContext
-from sim.vocab import history
-from sim.world.params.history import HISTORY_PARAMETERS
-from sim.world.tables.history import REFERENCE_INPUTS
 
 RISK_OF_CRISIS = {
     "aggression": history.WAR, "border_clash": history.CLASH, "unrest": history.FALL, "insurgency": history.RISING,

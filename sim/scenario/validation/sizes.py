@@ -4,6 +4,12 @@ from collections.abc import Iterable
 
 from pydantic import BaseModel
 
+from sim.rules.script.opcodes import OPCODES, SEND_TROOPS
+from sim.rules.vocab import kinds
+from sim.rules.world.parameters import SETTING
+from sim.rules.world.tables.order import WORLD
+from sim.rules.world.tables.quantities import RESOURCE_SORTS
+from sim.rules.world.tables.setting import TREND_NAMES
 from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.models.battlefields import most_grounds
 from sim.scenario.models.effects import bodies
@@ -13,12 +19,6 @@ from sim.scenario.models.goals import goal_slots
 from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained
-from sim.script.opcodes import OPCODES, SEND_TROOPS
-from sim.vocab import kinds
-from sim.world.parameters import SETTING
-from sim.world.tables.order import WORLD
-from sim.world.tables.quantities import RESOURCE_SORTS
-from sim.world.tables.setting import TREND_NAMES
 
 MAX_BYTES = 400_000_000
 """Maximum combined size of the world state and the static data."""
@@ -33,7 +33,7 @@ COURSES = {"affinity", "dependence", "dependence_back"}
 
 
 def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
-    """Return the length (at least 1) of each dimension letter of `sim.world.layout`.
+    """Return the length (at least 1) of each dimension letter of `sim.rules.world.layout`.
 
     Without `script`, the script's tables get no space. A compiled script can have more events than the scenario, because expiring
     effects add follow-up events.

@@ -5,10 +5,10 @@ from datetime import date
 import numpy as np
 from bench.measures.figure import Figure, number, scaled, table
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.build import build
 from sim.scenario.load import load_text
-from sim.vocab import kinds
 
 SCENARIO = "format: 6\nextends: real-timeline\nstart: 2022-01-01\n"
 LAST_DAY = date(2022, 1, 31).toordinal()

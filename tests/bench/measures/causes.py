@@ -3,10 +3,10 @@
 from functools import cache
 
 from bench.measures.figure import Figure, percent, scaled, table
-from living import what_ifs
-from living.what_ifs import MAJOR_CRISES, largest_move, shares_of_facts
+from rules.living_history import what_ifs
+from rules.living_history.what_ifs import MAJOR_CRISES, largest_move, shares_of_facts
 
-from sim.world.uncertainty import PARAMETERS, RUNS_A_DRAW
+from sim.rules.world.uncertainty import PARAMETERS, RUNS_A_DRAW
 
 FIRST_SEED = 50_001
 FROM_2010 = MAJOR_CRISES[MAJOR_CRISES.index("kyrgyz_april_2010") :]

@@ -10,9 +10,9 @@ from pathlib import Path
 
 from bench.measures.figure import ROOT, Figure, scaled, table
 
-from sim.engine.compiling import NOTICE
+from sim.rules.engine.compiling import NOTICE
 
-EDIT = ("sim/dynamics/relations.py", "return share(", "return 1.0 * share(")
+EDIT = ("sim/rules/dynamics/relations.py", "return share(", "return 1.0 * share(")
 """A file, and a change of a compiled function in it that leaves the results as they are."""
 FULL = "A full compilation"
 ARTICLE4 = ("-m", "sim.cli")
@@ -32,7 +32,7 @@ def time_command(copy: Path, cache: str, *arguments: str, may_compile: bool = Tr
     if done.returncode != 0:
         raise RuntimeError(done.stderr)
     if not may_compile and NOTICE in " ".join(done.stderr.split()):
-        raise RuntimeError("the shipped program is stale: first run `python -m sim.engine.build_bitcode`")
+        raise RuntimeError("the shipped program is stale: first run `python -m sim.rules.engine.build_bitcode`")
     return f"{elapsed:.1f}", f"{cpu:.1f}"
 
 
@@ -53,7 +53,7 @@ def measure_compiling(scale: float) -> dict[str, Figure]:
             ("The first batch after installing", *time_command(copy, "cache", *batch, "first", may_compile=False)),
             ("The next batch", *time_command(copy, "cache", *batch, "second", may_compile=False)),
         ]
-        for program in (copy / "sim" / "compiler").glob("*.program"):
+        for program in (copy / "sim" / "rules" / "compiler").glob("*.program"):
             program.unlink()
         rows.append((f"{FULL}, and a batch", *time_command(copy, "empty", *batch, "third")))
         file, old, new = copy / EDIT[0], *EDIT[1:]

@@ -20,25 +20,25 @@ import numpy as np
 from bench.measures.figure import ROOT, Figure, number, percent, scaled, table
 from bench.measures.rulings import MAJORITY, NO_INVASION, september, variant
 
-from sim.compiler.sources import rule_sources
-from sim.engine.compiling import compile_rules
-from sim.engine.run import Run
-from sim.history.late_start import build_at_start
+from sim.experiments.description.rule_constants import rule_constants
+from sim.rules.compiler.sources import rule_sources
+from sim.rules.engine.compiling import compile_rules
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
 from sim.scenario.load import load_text
-from sim.study.rule_constants import rule_constants
-from sim.vocab import kinds
-from sim.vocab import theatre as words
+from sim.scenario.record.late_start import build_at_start
 
-LIKELIEST = (
-    "theatre.front", "theatre.axes", "theatre.battle", "theatre.first_day", "theatre.losses", "theatre.prospects",
-    "theatre.armistice", "theatre.turn", "world.military", "world.crises", "world.journeys", "vocab.deeds", "judgement.appeal",
+LIKELIEST = tuple(f"rules.{name}" for name in (
+    "fights.front", "fights.axes", "fights.battle", "fights.first_day", "fights.losses", "fights.prospects",
+    "fights.armistice", "fights.turn", "world.military", "world.crises", "world.journeys", "vocab.deeds", "judgement.appeal",
     "judgement.position", "judgement.terms", "dynamics.after_war", "dynamics.own_help", "dynamics.operations",
-    "bargaining.bidding", "bargaining.obstacles", "living.attack", "living.deterrence",
-)  # fmt: skip
+    "bargaining.bidding", "bargaining.obstacles", "living_history.attack", "living_history.deterrence",
+))  # fmt: skip
 """The modules on the way from a war to the vote, the troops and its end."""
 PARAMETERS = {"fortification": 1.0, "broken_power": 0.4, "will_halted": 0.005}
 """The constants that mattered most, and so are parameters."""
-PLACEBO = "theatre.axes.ROAD_WORTH"
+PLACEBO = "rules.fights.axes.ROAD_WORTH"
 """Only a game's scores and a player's offer of peace read it."""
 INVASION = """format: 7
 extends: real-timeline
@@ -59,7 +59,7 @@ SUSPECT, MATTERS = 0.03, 0.05
 ADDRESS, MAP_FIXED_NOREPLACE = 0x2000_0000_0000, 0x100000
 READ_FACTOR = f"""
 
-from sim.compiler.row_views import factor_of
+from sim.rules.compiler.row_views import factor_of
 
 
 @type_callable(factor_of)
@@ -121,9 +121,9 @@ def write_copy(folder):
             if {"rule", "entry"} & {*map(ast.unparse, function.decorator_list)}:
                 rewriter.visit(function)
         if ast.dump(tree) != before:
-            (folder / relative).write_text(f"{ast.unparse(tree)}\nfrom sim.compiler.row_views import factor_of\n", "utf-8")
+            (folder / relative).write_text(f"{ast.unparse(tree)}\nfrom sim.rules.compiler.row_views import factor_of\n", "utf-8")
     for name, text in (("row_views", "\n\ndef factor_of(index):\n    return 1.0\n"), ("pointers", READ_FACTOR)):
-        with (folder / "sim" / "compiler" / f"{name}.py").open("a", encoding="utf-8") as file:
+        with (folder / "sim" / "rules" / "compiler" / f"{name}.py").open("a", encoding="utf-8") as file:
             file.write(text)
 
 

@@ -7,18 +7,18 @@ from typing import NamedTuple
 
 import numpy as np
 from bench.measures.figure import Figure, interval, scaled, table
-from theatre.rollouts import COLUMNS, foresee
+from rules.fights.rollouts import COLUMNS, foresee
 
-from sim.hindcast import baselines
-from sim.hindcast.conditional_forecasts import crisis_now, forecast_origins
-from sim.hindcast.conflict_outcomes import LONGEST, YEAR
-from sim.hindcast.hindsight import without_hindsight
-from sim.hindcast.questions import questions_of, read_occasions, record_of, world_with
-from sim.hindcast.scores import paired_losses, scored
-from sim.history.late_start import history_with
+from sim.experiments.hindcast import baselines
+from sim.experiments.hindcast.conditional_forecasts import crisis_now, forecast_origins
+from sim.experiments.hindcast.conflict_outcomes import LONGEST, YEAR
+from sim.experiments.hindcast.hindsight import without_hindsight
+from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of, world_with
+from sim.experiments.hindcast.scores import paired_losses, scored
+from sim.rules.vocab import history
+from sim.rules.vocab.theatre import OUTCOMES
 from sim.scenario.build import build
-from sim.vocab import history
-from sim.vocab.theatre import OUTCOMES
+from sim.scenario.record.late_start import history_with
 
 RECORD = record_of("real-timeline")
 OTHERS, FURTHER = RECORD.parent / "other-fights", RECORD.parent / "further-crises"

@@ -2,10 +2,10 @@
 
 import numpy as np
 from bench.measures.figure import Figure, scaled, table
-from theatre.fronts import roll_out
-from wars.generated_wars import live, opened, wars
+from rules.fights.fronts import roll_out
+from rules.fights.generated_wars import live, opened, wars
 
-from sim.vocab import theatre as words
+from sim.rules.vocab import theatre as words
 
 SEED = 11
 """Of wars that neither the tests nor the choice of the rules' constants have used."""

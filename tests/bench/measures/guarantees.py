@@ -5,10 +5,10 @@ from typing import NamedTuple
 
 from bench.measures.figure import Figure, percent, scaled, table
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.build import Start, build
 from sim.scenario.load import load_text
-from sim.vocab import kinds
 
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
 

@@ -7,14 +7,14 @@ from pathlib import Path
 import numpy as np
 import yaml
 from bench.measures.figure import Figure, percent, scaled, table
-from living.what_ifs import WHAT_IFS, share_of_runs, shares_of_facts
+from rules.living_history.what_ifs import WHAT_IFS, share_of_runs, shares_of_facts
 
-from sim.batch.worker import LocalWorker
-from sim.engine.run import Run
-from sim.living.consequences import DEADLY
+from sim.experiments.batch.worker import LocalWorker
+from sim.rules.engine.run import Run
+from sim.rules.living_history.consequences import DEADLY
+from sim.rules.vocab import kinds, theatre
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.vocab import kinds, theatre
 
 SIX = ("RUS", "BLR", "ARM", "KAZ", "KGZ", "TJK")
 TWELVE = (*SIX, "UKR", "MDA", "GEO", "AZE", "TKM", "UZB")

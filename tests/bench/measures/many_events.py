@@ -8,7 +8,7 @@ without, to the last vote (which is checked), and the whole difference is their 
 
 import itertools
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import Start, build
 from sim.scenario.load import load, load_text
 

@@ -9,11 +9,11 @@ import numpy as np
 import yaml
 from bench.measures.figure import Figure, percent, scaled, table
 
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
 from sim.scenario.build import Start, build
 from sim.scenario.load import load_text
-from sim.vocab import kinds
-from sim.vocab import theatre as words
 
 SEPTEMBER = "armenia_sept_2022"
 MAJORITY = {

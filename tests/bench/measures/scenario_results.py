@@ -11,7 +11,7 @@ import yaml
 from bench.measures.figure import Figure, number, percent, scaled, table
 
 from sim import lab
-from sim.engine.run import Run
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.evaluate import Expression
 from sim.scenario.load import load

@@ -4,10 +4,10 @@ from itertools import pairwise
 
 from bench.measures.figure import Figure, number, scaled, table
 
-from sim.benchmark.agents import Agent
-from sim.benchmark.games import Task, play
-from sim.benchmark.suites import SUITES, Suite
-from sim.benchmark.summary import Estimate
+from sim.seats.benchmark.agents import Agent
+from sim.seats.benchmark.games import Task, play
+from sim.seats.benchmark.suites import SUITES, Suite
+from sim.seats.benchmark.summary import Estimate
 
 LADDER = ("random", "autopilot", "judgement", "planner")
 

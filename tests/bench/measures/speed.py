@@ -18,14 +18,14 @@ from bench.measures.figure import ROOT, Figure, scaled, table
 from bench.measures.many_events import with_events
 from bench.measures.voters import AskedEverything, ListeningVoter, Voter
 
-from sim.batch.thread_pool import ChunkQueue, WorkerPool
-from sim.batch.worker import LocalWorker, load_rules
-from sim.compiler.program import wait_for_optimised_code
-from sim.engine.compiling import compile_rules
-from sim.engine.run import Run
-from sim.experiments.agents import with_agents
+from sim.experiments.batch.thread_pool import ChunkQueue, WorkerPool
+from sim.experiments.batch.worker import LocalWorker, load_rules
+from sim.experiments.drivers.agents import with_agents
 from sim.game.forecasting.rollouts import Rollouts
 from sim.game.session import Game
+from sim.rules.compiler.program import wait_for_optimised_code
+from sim.rules.engine.compiling import compile_rules
+from sim.rules.engine.run import Run
 from sim.scenario.build import Start, build
 from sim.scenario.load import load, load_text
 

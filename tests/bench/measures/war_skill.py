@@ -10,10 +10,10 @@ from bench.measures.figure import Figure, number, scaled, table
 
 from sim.game import Table
 from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
 from sim.scenario.load import load
-from sim.vocab import kinds
-from sim.vocab import theatre as words
 
 GAMES, FIRST_SEED = 40, 400_000
 INVASION = """format: 7

@@ -6,8 +6,8 @@ from bench.bench_calibration import BANDS, bands, game_by_computer, shown_in
 from sim.game.ai.vote_prediction import REHEARSALS, Rehearsal, aims_on
 from sim.game.core.players import JUDGEMENT, LOOK_AHEAD
 from sim.game.storage.copies import copy_of
-from sim.report.positions.motives import AIMS
-from sim.vocab import kinds
+from sim.narration.positions.motives import AIMS
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

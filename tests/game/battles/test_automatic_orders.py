@@ -10,9 +10,9 @@ from sim.game.cards.dealing import called
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.table import Table
-from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
-from sim.vocab import theatre as words
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import theatre as words
 
 pytestmark = pytest.mark.extended
 

@@ -12,11 +12,11 @@ from sim.game.battles.battle import Battle, fight, is_left, led_by, next_turn
 from sim.game.core.standing_orders import HANDED_OVER, given
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.orders.card_actions import POINT
-from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.rules.orders.card_actions import POINT
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
 
 pytestmark = pytest.mark.extended
 
@@ -190,9 +190,9 @@ PLAIN = """
 import hashlib, sys
 import numpy as np
 sys.path.insert(0, "tests")
-from theatre.cases import laid_out
-from sim.compiler import call
-from sim.theatre.order_preview import SEEN, look_ahead
+from rules.fights.cases import laid_out
+from sim.rules.compiler import call
+from sim.rules.fights.order_preview import SEEN, look_ahead
 
 small, seen = laid_out("Karabakh 2020"), np.zeros((3, len(SEEN)))
 look_ahead(small.world, small.setting, 0, 0, 5, 90, 0.5, 0, np.zeros((0, 2)), seen)

@@ -17,7 +17,7 @@ from sim.game.review.alternatives import leave_to_ministers, play_on_from_deal
 from sim.game.review.crisis_account import account_of
 from sim.game.session import Game
 from sim.gui.screens.common.battle_result_text import attack_words, last_words, story_words
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 
 def lived_on(seed: int) -> tuple[Game, object]:

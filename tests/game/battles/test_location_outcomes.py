@@ -7,10 +7,10 @@ from sim.game.battles.battle_summary import FATES, aftermath, ended_fights, fate
 from sim.game.session import Game
 from sim.game.view.battlefield import TAKER_TITLES, end_title
 from sim.game.view.stakes import TITLES as END_TITLES
-from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
-from sim.report.names import sentence_case
-from sim.vocab import theatre as words
+from sim.narration.names import sentence_case
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import theatre as words
 
 pytestmark = pytest.mark.extended
 

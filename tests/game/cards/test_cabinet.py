@@ -11,7 +11,7 @@ from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.autosaves import dealt_lately
-from sim.vocab import cards as words
+from sim.rules.vocab import cards as words
 
 pytestmark = pytest.mark.extended
 

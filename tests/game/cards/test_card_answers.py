@@ -4,15 +4,15 @@ import numpy as np
 import pytest
 from game.cards.written_cards import add, card_with, does, in_hand, january
 
-from sim.compiler import call
 from sim.game.cards.dealing import called, next_call
 from sim.game.cards.generic_cards import overtaken_text
 from sim.game.session import Game
 from sim.game.turns.table import Table
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds
+from sim.rules.world.pools import ask_for_appeal
 from sim.scenario.load import load
 from sim.scenario.models.effects import choice_in
-from sim.vocab import kinds
-from sim.world.pools import ask_for_appeal
 
 CALL = {
     "chance": "judged", "days": 2, "order": {"kind": "appeal", "option": "peacekeepers"}, "fails": {"says": "Not granted."},

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 from game.cards.card_world import card, write_world
 
+from sim.authoring.checks.check import report
 from sim.game import contradictions
 from sim.game.session import Game
 from sim.game.turns.table import Table
-from sim.lint.check import report
 from sim.scenario.models.card_logic.card_events import TRIGGER_PREFIX
 
 pytestmark = pytest.mark.extended

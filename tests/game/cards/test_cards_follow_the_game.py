@@ -9,7 +9,7 @@ from sim.game.cards.cabinet import Cabinet
 from sim.game.cards.country_history import past_of
 from sim.game.cards.dealing import wording
 from sim.game.session import Game
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 
 def cabinet_of(seat: str, bookmark: str) -> Cabinet:

@@ -11,9 +11,9 @@ from sim.game.session import Game
 from sim.game.turns.baselines import autopilot
 from sim.game.turns.questions import FIGHT, KINDS
 from sim.game.turns.table import Table
-from sim.orders.card_actions import KIND
+from sim.rules.orders.card_actions import KIND
+from sim.rules.vocab.cards import LEFT
 from sim.scenario.models.card_logic.card_guards import PastEntry
-from sim.vocab.cards import LEFT
 
 NOBODY = Past(True, frozenset(), 0)
 

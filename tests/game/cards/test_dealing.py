@@ -13,11 +13,11 @@ from sim.game.cards.roles import Roles
 from sim.game.core.bookmarks import FIRST_DAY
 from sim.game.core.position import next_month
 from sim.game.session import Game
-from sim.orders.card_actions import Act
+from sim.rules.orders.card_actions import Act
+from sim.rules.vocab.cards import ASKED, ORDERS, asked_kind
 from sim.scenario.bytecode.compile_cards import compile_cards
 from sim.scenario.load import load
 from sim.scenario.presumptions import unsupported_claims
-from sim.vocab.cards import ASKED, ORDERS, asked_kind
 
 pytestmark = pytest.mark.extended
 

@@ -6,16 +6,16 @@ from shutil import copytree
 
 import pytest
 
-from sim.engine.run import Run
+from sim.authoring.checks.check import report
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.gui.map.marker_anchors import land_at
 from sim.gui.map.territory import Territory
-from sim.lint.check import report
-from sim.orders.card_actions import Act
+from sim.rules.engine.run import Run
+from sim.rules.orders.card_actions import Act
+from sim.rules.vocab import kinds
 from sim.scenario.build import build
 from sim.scenario.load import examine, load
-from sim.vocab import kinds
 
 EXAMPLE = Path(__file__).parents[3] / "docs" / "examples" / "warsaw-pact"
 MOD = """format: 3

@@ -2,7 +2,7 @@
 
 from sim.game.cards.membership_feedback import Coming, prepare_who_comes, what_parts
 from sim.game.session import Game
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 
 def test_numbers_are_told_only_where_a_seat_changes_them():

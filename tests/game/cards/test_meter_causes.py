@@ -13,7 +13,7 @@ from sim.game.view.situation import (
     Situation,
 )
 from sim.gui.screens.common.meter_tooltips import meter_tip
-from sim.vocab.cards import LEVELS
+from sim.rules.vocab.cards import LEVELS
 
 pytestmark = pytest.mark.extended
 

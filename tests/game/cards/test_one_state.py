@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from sim.compiler import call
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.orders.card_actions import POINT, Act
-from sim.orders.order import Order
-from sim.vocab import history
-from sim.world.succession import lose_office
+from sim.rules.compiler import call
+from sim.rules.orders.card_actions import POINT, Act
+from sim.rules.orders.order import Order
+from sim.rules.vocab import history
+from sim.rules.world.succession import lose_office
 
 pytestmark = pytest.mark.extended
 

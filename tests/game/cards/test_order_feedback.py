@@ -6,9 +6,9 @@ import pytest
 
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.session import Game
-from sim.orders.card_actions import POINT
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.orders.card_actions import POINT
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ from sim import _aliases
 from sim.game.diplomacy import crisis_status
 from sim.game.forecasting import goal_chances
 from sim.game.session import Game
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 from sim.utils import deprecation
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")

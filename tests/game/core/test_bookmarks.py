@@ -1,12 +1,12 @@
 """Days on which a player comes in, in every shipped world that has some: the country has a past, and is asked something."""
 
 import pytest
-from gate.cases import MULTI_FILE_SCENARIOS
+from project.gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.cards.dealing import HAND
 from sim.game.session import Game
+from sim.rules.vocab import kinds
 from sim.scenario.load import load
-from sim.vocab import kinds
 
 A_YEAR = 365
 

@@ -7,10 +7,10 @@ import pytest
 
 from sim.game.core.setup import GameStart, Setup
 from sim.game.session import THE_END, Game
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 from sim.scenario.build import build
 from sim.scenario.load import load_text
-from sim.vocab import kinds
 
 SIX = Path(__file__).resolve().parents[2] / "worlds" / "six.yaml"
 DAY = date(2001, 3, 14)

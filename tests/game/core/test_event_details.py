@@ -1,7 +1,7 @@
 """What a screen is told of an event that its row does not hold: a fight that a larger one swallows has not ended for anybody."""
 
 from sim.game.core.event_details import CRISIS_ENDED, CRISIS_OPENED, fights_on
-from sim.report.events import ChronicleEvent
+from sim.narration.events import ChronicleEvent
 
 
 def told(kind: str, subject: int, who: str = "UKR", whom: str = "RUS") -> ChronicleEvent:

@@ -4,15 +4,15 @@ from datetime import date
 
 import pytest
 
+from sim.authoring.checks.context import LintContext
+from sim.authoring.checks.passes.goals import goals_that_never_hold
 from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.rollouts import Rollouts
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.lint.context import LintContext
-from sim.lint.passes.goals import goals_that_never_hold
+from sim.rules.vocab import deals, kinds
+from sim.rules.world.law import NUMBER
 from sim.scenario.load import examine, load
-from sim.vocab import deals, kinds
-from sim.world.law import NUMBER
 
 pytestmark = pytest.mark.extended
 

@@ -3,7 +3,7 @@
 from datetime import date
 
 from sim.game.session import Game
-from sim.report.narrator import Narrator
+from sim.narration.narrator import Narrator
 
 
 def test_news_read_in_steps_or_after_a_rewind_names_the_same_leaders():

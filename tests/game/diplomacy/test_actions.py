@@ -5,8 +5,8 @@ from datetime import date
 import pytest
 
 from sim.game.session import Game
-from sim.orders.initiatives import CHECKS
-from sim.vocab import kinds
+from sim.rules.orders.initiatives import CHECKS
+from sim.rules.vocab import kinds
 
 
 @pytest.fixture(scope="module")

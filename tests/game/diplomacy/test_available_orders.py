@@ -7,7 +7,7 @@ import pytest
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import OrderCatalogue, available_orders
 from sim.game.session import Game
-from sim.orders.prices import REWARD_STEP, free_influence, free_money
+from sim.rules.orders.prices import REWARD_STEP, free_influence, free_money
 
 
 @pytest.fixture(scope="module")

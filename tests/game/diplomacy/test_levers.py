@@ -6,7 +6,7 @@ from gui.games import under_consensus
 from sim.game.diplomacy.levers import DRAWS
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import AN_ANSWER, Game
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 pytestmark = pytest.mark.extended
 

@@ -6,10 +6,10 @@ import pytest
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.diplomacy.motion_view import MotionFork, bearing_on_goals
 from sim.game.session import AN_ANSWER, Game
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.vocab import kinds
-from sim.world.law import procedure_clause
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
+from sim.rules.world.law import procedure_clause
 
 pytestmark = pytest.mark.extended
 
@@ -76,7 +76,7 @@ def test_the_probability_read_is_the_one_that_the_judgement_votes_with(game, mot
 
 def test_chance_is_the_share_of_passing_over_other_luck(game, motion):
     """The dealt chance against the game's own rules under many seeds."""
-    from sim.engine.day import simulate_until
+    from sim.rules.engine.day import simulate_until
 
     passed = 0
     for seed in range(400):

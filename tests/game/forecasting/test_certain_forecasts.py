@@ -4,7 +4,7 @@ import pytest
 
 from sim.game.battles.battle import Battle, fight, led_by, next_turn
 from sim.game.session import Game
-from sim.orders.troop_orders import theatre_of
+from sim.rules.orders.troop_orders import theatre_of
 
 CERTAIN = 0.995
 """From here on a screen says 100 %."""

@@ -7,10 +7,10 @@ import pytest
 from sim.game.battles.battle import Battle
 from sim.game.session import Game
 from sim.game.view.seat import SeatView
-from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
-from sim.vocab import contingents, kinds
-from sim.vocab import theatre as words
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import contingents, kinds
+from sim.rules.vocab import theatre as words
 
 
 def before_the_vote(people: tuple[str, ...] = ("RUS", "KAZ")) -> tuple[Game, int, int]:

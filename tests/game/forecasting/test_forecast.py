@@ -15,10 +15,10 @@ from sim.game.forecasting.rollouts import Rollouts
 from sim.game.forecasting.vote_stakes import draw_votes
 from sim.game.session import Game
 from sim.game.view.seat import SeatView
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
 
 pytestmark = pytest.mark.extended
 

@@ -7,8 +7,8 @@ import pytest
 
 from sim.game.forecasting.rollouts import Rollouts
 from sim.game.session import Game, Order
-from sim.orders.order_log import OrderRefused
-from sim.orders.prices import free_money
+from sim.rules.orders.order_log import OrderRefused
+from sim.rules.orders.prices import free_money
 
 SIX = str(Path(__file__).resolve().parents[2] / "worlds" / "six.yaml")
 

@@ -7,7 +7,7 @@ from sim.game.diplomacy.motion_commitments import task_of
 from sim.game.forecasting.vote_stakes import EVENTS, REACTIONS, WORTH
 from sim.game.view.seat import SeatView
 from sim.game.view.stakes import TITLES
-from sim.vocab import theatre as words
+from sim.rules.vocab import theatre as words
 
 
 @pytest.fixture(scope="module")

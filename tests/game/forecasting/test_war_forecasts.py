@@ -6,7 +6,7 @@ import pytest
 
 from sim.game.battles.battle import Battle, led_by
 from sim.game.session import Game
-from sim.vocab import theatre as words
+from sim.rules.vocab import theatre as words
 
 
 @pytest.fixture(scope="module")

@@ -7,8 +7,8 @@ import pytest
 from sim.game.review.alternatives import Alternatives, leave_to_ministers, match_fights, outcome_of, play_on_from
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
-from sim.orders.order import Order
-from sim.report import facts
+from sim.narration import facts
+from sim.rules.orders.order import Order
 
 pytestmark = pytest.mark.extended
 

@@ -11,9 +11,9 @@ from sim.game.review import branch_comparison
 from sim.game.review.scoring import changes
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.orders.initiatives import OPTIONS
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.orders.initiatives import OPTIONS
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -59,7 +59,7 @@ def test_clocks_change_nothing_in_a_game(clock):
     assert len(digests) == 1
 
 
-PLAYED = sorted((Path(__file__).parents[2] / "played").glob("*.article4"))
+PLAYED = sorted((Path(__file__).parents[2] / "game" / "played").glob("*.article4"))
 
 
 @pytest.mark.parametrize("path", PLAYED, ids=lambda path: path.stem)

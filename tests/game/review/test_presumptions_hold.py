@@ -11,7 +11,7 @@ from sim.game.review.event_contradictions import FactChecker
 from sim.game.session import Game
 from sim.game.turns.baselines import RandomPlayer
 from sim.game.turns.table import Table
-from sim.orders.card_actions import KIND, Act
+from sim.rules.orders.card_actions import KIND, Act
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pytest
 
-from sim.compiler import call
-from sim.engine import branches
-from sim.engine.branches import RESERVE, RESERVE_MONEY
 from sim.game.core.objectives import GENERAL, general, mean_of_general, objectives_of
 from sim.game.core.setup import GameStart, Setup
 from sim.game.review.scoring import changes
 from sim.game.session import Game
-from sim.orders.order import Order
+from sim.rules.compiler import call
+from sim.rules.engine import branches
+from sim.rules.engine.branches import RESERVE, RESERVE_MONEY
+from sim.rules.orders.order import Order
 from sim.scenario.build import build
 from sim.scenario.evaluate import read_out
 from sim.scenario.load import load, load_text

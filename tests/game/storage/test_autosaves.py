@@ -10,7 +10,7 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.autosaves import RING, autosave
 from sim.game.storage.capture import capture
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 pytestmark = pytest.mark.extended
 

@@ -8,8 +8,8 @@ import pytest
 from sim.game.cards.catalog import WORD
 from sim.game.cards.generic_cards import generic_cards
 from sim.game.storage import saves
-from sim.orders.card_actions import CHANGES, Act
-from sim.orders.order_log import Orders
+from sim.rules.orders.card_actions import CHANGES, Act
+from sim.rules.orders.order_log import Orders
 
 pytestmark = pytest.mark.extended
 

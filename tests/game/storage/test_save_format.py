@@ -7,7 +7,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 from calendar_game import Play
-from gate.cases import variants_for_release
+from project.gate.cases import variants_for_release
 
 from sim.game.cards.ledger import Ledger
 from sim.game.review.alternatives import play_on_from_deal
@@ -17,13 +17,13 @@ from sim.game.storage.contents import Index, join_content, split_content
 from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger, encode_ledger
 from sim.game.storage.save_file import SaveError
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.vocab import calendars, deals, kinds
+from sim.rules.world.law import clause_name
+from sim.rules.world.tables.history import SPARE
+from sim.rules.world.tables.order import WORLD
+from sim.rules.world.tables.questions import COPY
 from sim.scenario.reader.discovery import shipped
-from sim.vocab import calendars, deals, kinds
-from sim.world.law import clause_name
-from sim.world.tables.history import SPARE
-from sim.world.tables.order import WORLD
-from sim.world.tables.questions import COPY
 
 pytestmark = pytest.mark.extended
 

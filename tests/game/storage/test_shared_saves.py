@@ -9,7 +9,7 @@ from sim.game.session import Game
 from sim.game.storage import save_file, save_header, saves
 from sim.game.storage.contents import join_content, split_content
 from sim.game.storage.save_file import SaveError
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 pytestmark = pytest.mark.extended
 

@@ -8,7 +8,7 @@ from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
 from sim.game.turns.search import Search
 from sim.game.turns.table import Table
 from sim.game.turns.votes import is_worth_asking
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -16,15 +16,15 @@ from game.contested import (
     usual_move,
 )
 
-from sim.engine.day import simulate_until
-from sim.engine.run import drain
 from sim.game.ai.appeal_preview import prospect
 from sim.game.ai.plans import plans_on
 from sim.game.ai.vote_prediction import Rehearsal
 from sim.game.diplomacy.motion_commitments import task_of
 from sim.game.session import Game
 from sim.game.turns.table import Table
-from sim.vocab import kinds
+from sim.rules.engine.day import simulate_until
+from sim.rules.engine.run import drain
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -12,8 +12,8 @@ from sim.game.storage import saves
 from sim.game.turns.questions import KINDS, IllegalMove
 from sim.game.turns.table import Table
 from sim.game.turns.votes import is_worth_asking
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -12,8 +12,8 @@ from sim.game.turns.baselines import planner
 from sim.game.turns.questions import KINDS, STAFF_KINDS, WAR_KINDS
 from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
-from sim.orders.order import Order
-from sim.orders.troop_orders import theatre_of
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
 
 
 @pytest.fixture(autouse=True)

@@ -6,8 +6,8 @@ import pytest
 
 from sim.game.battles.battle import Battle, fights_of
 from sim.game.turns.table import Table
-from sim.orders.order import Order
-from sim.orders.troop_orders import commands_of, theatre_of
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import commands_of, theatre_of
 
 pytestmark = pytest.mark.extended
 

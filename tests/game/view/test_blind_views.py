@@ -21,7 +21,7 @@ from sim.game.view.situation import Situation
 from sim.game.view.slow_query import SlowQuery
 from sim.game.view.subject import Subject
 from sim.game.view.wars import TOPICS
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -8,7 +8,7 @@ from sim.game.session import Game
 from sim.game.turns.table import Table
 from sim.game.view import council as council_module
 from sim.game.view.seat import SeatView
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 from sim.seats.explanation import explain
 from sim.seats.session import SeatSession
 

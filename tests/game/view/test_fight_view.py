@@ -14,8 +14,8 @@ from sim.game.storage.copies import copy_of
 from sim.game.turns.table import Table
 from sim.game.view import battlefield
 from sim.game.view.seat import SeatView
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
 
 FIGHTS = [
     ("real-timeline", "KAZ", "bloody-january", 3),

@@ -5,16 +5,16 @@ from collections import Counter
 import numpy as np
 import pytest
 
-from sim.engine.run import Run
 from sim.game.core.setup import Setup, start_of
 from sim.game.storage import saves
 from sim.game.watch.episodes import find_again
 from sim.game.watch.history import History, RuleChange
 from sim.game.watch.what_if import continuations, follows_source, others_follow_source
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load, load_text
 from sim.scenario.reader.discovery import shipped
-from sim.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -6,14 +6,14 @@ from pathlib import Path
 
 import pygame
 import pytest
-from gate.cases import variants_for_release
+from project.gate.cases import variants_for_release
 
+from sim.authoring.checks.map_regions import lands
 from sim.gui.kit.shapes import flag
 from sim.gui.map.atlas import atlas
-from sim.lint.map_regions import lands
-from sim.presentation.flags import flag_code
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
+from sim.utils.countries.flags import flag_code
 
 FLAGS = Path(__file__).resolve().parents[3] / "assets" / "flags"
 

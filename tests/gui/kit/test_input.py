@@ -18,7 +18,7 @@ from sim.gui.kit.widgets import button
 from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
 
 pytestmark = pytest.mark.extended
 

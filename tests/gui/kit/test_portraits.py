@@ -11,10 +11,10 @@ from sim.gui.kit.portrait_drawing import Mood, portrait_asset
 from sim.gui.kit.portraits import face_key, portrait, read_face
 from sim.gui.leader_portraits import Incumbent, incumbent_in, leader_portrait
 from sim.gui.portrait_choice import TRADES, government_under, local_face
+from sim.rules.vocab.cards import OFFICES
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.schema import Scenario
-from sim.utils.grammar import Person
-from sim.vocab.cards import OFFICES
+from sim.utils.language.grammar import Person
 
 pytestmark = pytest.mark.extended
 

@@ -9,7 +9,7 @@ from sim.game.session import Game
 from sim.gui.app import App
 from sim.gui.map.adapter import marks
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.scenario.base_sites import towns, towns_in
+from sim.scenario.geography.base_sites import towns, towns_in
 
 
 def test_towns_are_found_in_a_name_in_its_order():

@@ -4,7 +4,7 @@ from datetime import date, timedelta
 
 import numpy as np
 import pytest
-from gate.cases import MULTI_FILE_SCENARIOS
+from project.gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
@@ -12,10 +12,10 @@ from sim.gui.map.adapter import FIGHTS, border_between, crisis_location, marks, 
 from sim.gui.map.marker_anchors import far, land_at, owned, spot_in
 from sim.gui.map.modes import ModeResult
 from sim.gui.map.territory import Territory
-from sim.scenario.base_sites import towns
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
-from sim.vocab.theatre import STATUSES
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.theatre import STATUSES
+from sim.scenario.geography.base_sites import towns
 
 pytestmark = pytest.mark.extended
 

@@ -3,13 +3,13 @@
 from datetime import date
 
 import pytest
-from gate.cases import variants_for_release
+from project.gate.cases import variants_for_release
 
-from sim.engine.run import Run
 from sim.game.core.snapshot import Snapshot
 from sim.gui.map.atlas import atlas
 from sim.gui.map.framing import framing_of
 from sim.gui.map.territory import Territory
+from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.maps import MapEntry

@@ -5,6 +5,7 @@ from datetime import date
 import numpy as np
 import pytest
 
+from sim.authoring.checks.check import report_text
 from sim.game.session import Game
 from sim.gui.map import base_layer
 from sim.gui.map.adapter import base_layer_of
@@ -15,7 +16,6 @@ from sim.gui.map.modes import MODES
 from sim.gui.map.render import land_colours
 from sim.gui.map.territory import Territory
 from sim.gui.map.territory_styles import ALLIED_UNION, UNION, WASTELAND
-from sim.lint.check import report_text
 from sim.scenario.load import load
 
 STATE = "capital: {name: Town, latitude: 50, longitude: 20}, population: 1000000, gdp: 1000000000, active_military: 8000"

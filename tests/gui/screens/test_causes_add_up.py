@@ -9,7 +9,7 @@ from sim.game.view.situation import (
 )
 from sim.gui.screens.common.cause_text import change_tip
 from sim.gui.screens.play.header import header_of
-from sim.vocab.cards import LEVELS
+from sim.rules.vocab.cards import LEVELS
 
 pytestmark = pytest.mark.extended
 

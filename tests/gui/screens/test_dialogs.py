@@ -5,7 +5,7 @@ from functools import cache
 
 import pygame
 import pytest
-from gate.cases import MULTI_FILE_SCENARIOS
+from project.gate.cases import MULTI_FILE_SCENARIOS
 
 from sim.game.briefs.decisions import ASKS, decision_brief
 from sim.game.briefs.votes import vote_brief
@@ -17,11 +17,11 @@ from sim.gui.app import App
 from sim.gui.screens.flow.dialogs import DIALOGS, draw_dialogs
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
-from sim.orders.dispatch import ANSWERS
-from sim.report.choices import scripted_choice
+from sim.narration.choices import scripted_choice
+from sim.rules.orders.dispatch import ANSWERS
+from sim.rules.vocab import deals, kinds
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.name_index import SORTS
-from sim.vocab import deals, kinds
 
 pytestmark = pytest.mark.extended
 

@@ -10,8 +10,8 @@ from sim.game.view.council import Action
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.inspectors.action_topics import Topic, categories_of
-from sim.orders.order import Order
-from sim.vocab import deals, kinds
+from sim.rules.orders.order import Order
+from sim.rules.vocab import deals, kinds
 
 pytestmark = pytest.mark.extended
 

@@ -15,8 +15,8 @@ from sim.gui.screens.flow.ending import TILES, Ending
 from sim.gui.screens.flow.ending_briefs import campaign_brief
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.records import remember
-from sim.orders.order import Order
-from sim.vocab import kinds
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

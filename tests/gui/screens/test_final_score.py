@@ -23,7 +23,7 @@ from sim.gui.screens.flow.ending_briefs import GRANTED_WORDS
 from sim.gui.screens.play.news import TERMS
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.settings import StartRecord, won_on
-from sim.vocab import history
+from sim.rules.vocab import history
 
 pytestmark = pytest.mark.extended
 

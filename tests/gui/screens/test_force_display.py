@@ -4,7 +4,7 @@ import pytest
 from gui.games import stage_on
 
 from sim.game.session import Game
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -21,9 +21,9 @@ from sim.gui.screens.flow.routes import map_screen
 from sim.gui.screens.play.motion import StillScreen
 from sim.gui.screens.watch.beats import ROLL_CALL
 from sim.gui.view_state import View
-from sim.orders.order import Order
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
 from sim.scenario.load import load
-from sim.vocab import kinds
 
 pytestmark = pytest.mark.extended
 

@@ -10,8 +10,8 @@ from sim.gui.i18n import choose, translate
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.inspectors.handbook import rule_numbers, translate_glossary
 from sim.gui.settings import Settings
+from sim.utils.language.translation import languages
 from sim.utils.placeholders import PLACEHOLDER
-from sim.utils.translation import languages
 
 ON_SCREEN = (
     "Threat",

@@ -5,12 +5,12 @@ from itertools import pairwise
 import pytest
 from gui.screens.test_operations import leading
 
-from sim.engine.compiling import ABOUT_SECONDS
 from sim.game.session import Game
 from sim.gui.screens.flow.loading import compile_progress
 from sim.gui.screens.play.question_view import FOOT
 from sim.gui.screens.scene.drawing import HEADER
 from sim.gui.screens.scene.war.marks import TOWN
+from sim.rules.engine.compiling import ABOUT_SECONDS
 
 
 @pytest.mark.parametrize("size", [(1280, 800), (1920, 1080)])

@@ -4,17 +4,17 @@ import numpy as np
 import pytest
 from gui.games import stage_on
 
-from sim.engine.run import Ruling
 from sim.game.briefs.votes import vote_brief
 from sim.gui.screens.hud.open_matters import open_matters
 from sim.gui.screens.voting import vote_count
-from sim.report.motions import describe_motion, motion_descriptions
-from sim.report.names import sentence_case
-from sim.report.ruling_view import decided
-from sim.report.sentences import sentence
-from sim.vocab import kinds
-from sim.world.records import record
-from sim.world.tables.log import CHRONICLE, RULING_VOTES, RULINGS
+from sim.narration.motions import describe_motion, motion_descriptions
+from sim.narration.names import sentence_case
+from sim.narration.ruling_view import decided
+from sim.narration.sentences import sentence
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import kinds
+from sim.rules.world.records import record
+from sim.rules.world.tables.log import CHRONICLE, RULING_VOTES, RULINGS
 
 ASKED = {
     "Suspension of Russia": (kinds.MEMBERSHIP, 0, kinds.SUSPENDED),

@@ -16,7 +16,7 @@ from sim.game.turns.table import Table
 from sim.gui.screens.battle.screen import PANEL, Operations, can_lead
 from sim.gui.screens.scene.war.marks import TOWN, UNIT
 from sim.gui.screenshot import with_question
-from sim.orders.troop_orders import packed, theatre_of
+from sim.rules.orders.troop_orders import packed, theatre_of
 
 pytestmark = pytest.mark.extended
 

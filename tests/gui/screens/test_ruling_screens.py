@@ -9,7 +9,7 @@ from sim.game.session import Game
 from sim.game.turns.table import Table
 from sim.gui import i18n
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.report.standoffs import Relief
+from sim.narration.standoffs import Relief
 
 pytestmark = pytest.mark.extended
 

@@ -2,8 +2,8 @@
 
 from sim.game.battles.battle_summary import Aftermath
 from sim.gui.i18n import chosen, translate
-from sim.utils.translation import list_names
-from sim.vocab import theatre as words
+from sim.rules.vocab import theatre as words
+from sim.utils.language.translation import list_names
 
 STORY_WORDS = {
     "held": "The attack failed.",
@@ -97,8 +97,7 @@ def _line_words(after: Aftermath) -> str:
         return ""
     fates = [*zip(after.seen.places, after.fates, strict=True)]
     lost, split = (
-        list_names((one.name for one, fate in fates if fate == wanted), chosen["language"])
-        for wanted in ("lost", "contested")
+        list_names((one.name for one, fate in fates if fate == wanted), chosen["language"]) for wanted in ("lost", "contested")
     )
     told = [translate("The attackers keep {places}.", places=lost)] if lost else []
     return " ".join(told + ([translate("The front stops near {places}.", places=split)] if split else []))

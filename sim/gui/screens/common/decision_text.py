@@ -10,12 +10,12 @@ from sim.gui.game_reader import GameQueries
 from sim.gui.i18n import translate, translate_term
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.common.icons import CHOICE_WORDS, men
-from sim.report.choices import option_index, scripted_choice
-from sim.report.deals import BUSINESS, payment_words, term_words
-from sim.report.motions import describe_motion
-from sim.report.names import describe_clause, sentence_case
-from sim.report.standoffs import REACTIONS, is_reaction
-from sim.vocab import calendars, deals
+from sim.narration.choices import option_index, scripted_choice
+from sim.narration.deals import BUSINESS, payment_words, term_words
+from sim.narration.motions import describe_motion
+from sim.narration.names import describe_clause, sentence_case
+from sim.narration.standoffs import REACTIONS, is_reaction
+from sim.rules.vocab import calendars, deals
 
 
 def option_words(kind: str, option: str) -> str:

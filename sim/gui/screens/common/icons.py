@@ -5,7 +5,7 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import Colour, Tint
 from sim.gui.number_format import format_number
-from sim.report.positions.motives import label_of
+from sim.narration.positions.motives import label_of
 
 LANE_ICONS = {
     "crises": "triangle-alert", "council": "gavel", "forces": "plane", "membership": "handshake", "offices": "crown",

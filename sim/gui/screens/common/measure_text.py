@@ -14,14 +14,14 @@ from sim.gui.number_format import format_number
 from sim.gui.screens.common.card_text import format_budget
 from sim.gui.screens.common.icons import dollars, men, points
 from sim.gui.view_state import View
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.report.names import sentence_case
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
 
 MILLION, SMALLEST_ARMY = 1.0e6, 1000.0
-"""As in `sim.dynamics.diplomacy`, which carries the measures out."""
+"""As in `sim.rules.dynamics.diplomacy`, which carries the measures out."""
 
 MEANINGS = {
     "apply": "The members vote on your application. If refused, you may apply again.",

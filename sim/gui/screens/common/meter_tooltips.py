@@ -12,12 +12,12 @@ from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.cause_text import change_tip
 from sim.gui.screens.common.icons import motive_label, signed
-from sim.orders.meter_readings import risk_of
-from sim.report.claims import motive_name
+from sim.narration.claims import motive_name
+from sim.rules.orders.meter_readings import risk_of
+from sim.rules.vocab import history
+from sim.rules.vocab.deeds import MOST_FAVOURS
+from sim.rules.vocab.number_format import percent
 from sim.scenario.models.name_index import Names
-from sim.vocab import history
-from sim.vocab.deeds import MOST_FAVOURS
-from sim.vocab.number_format import percent
 
 SEEN = 0.05
 """Logits below which a motive of an ally is not listed."""

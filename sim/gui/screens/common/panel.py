@@ -9,7 +9,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
 from sim.gui.kit.widgets import button
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
 
 
 def head(ui: Ui, view: View, box: Box, icon: str, title: str, right: str = "") -> float:

@@ -6,7 +6,7 @@ are hidden there.
 
 from sim.gui.i18n import translate, translate_term
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
 
 QUANTITY_WORDS = {"opinion": "Opinion of the alliance", "grievance": "Resentment", "gdp": "GDP"}
 """Display names that differ from the column name."""

@@ -22,7 +22,7 @@ from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.flow.tutorial import begin as begin_tutorial
 from sim.gui.screens.scene.text import draw_text, size_within
-from sim.presentation.flags import flag_code
+from sim.utils.countries.flags import flag_code
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -41,7 +41,7 @@ from sim.gui.screens.scene.controls import Control, draw_corner, draw_row, width
 from sim.gui.screens.scene.drawing import CouncilScene, Moment
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.scene.text import draw_text, size_within
-from sim.report.facts import Key
+from sim.narration.facts import Key
 
 if TYPE_CHECKING:
     from sim.gui.app import App

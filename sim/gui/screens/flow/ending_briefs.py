@@ -17,11 +17,11 @@ from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.ending_choices import defence_words, repayment_words
 from sim.gui.screens.flow.records import record_with
 from sim.gui.settings import Settings
-from sim.report.phrases import with_article
+from sim.narration.phrases import with_article
+from sim.rules.vocab import deeds
 from sim.scenario.models.bookmarks import ADDED_CRISIS
-from sim.utils.messages import translatable
-from sim.utils.translation import list_names
-from sim.vocab import deeds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import list_names
 
 VOTE_WORDS = translatable({"yes": "for", "no": "against", "abstain": "abstained", "absent": "absent", "barred": "had no vote"})
 PLEDGE_WORDS = translatable({

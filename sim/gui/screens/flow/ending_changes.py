@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, HAPPENED, Alternatives, DecisionPoint, Outcome
 from sim.game.view.situation import goal_text
@@ -14,10 +13,11 @@ from sim.gui.i18n import translate, translate_term
 from sim.gui.number_format import format_number
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.scene.stage import Card
-from sim.report import facts
-from sim.report.facts import Fact, Key
-from sim.report.names import describe_clause, sentence_case
-from sim.world.law import NUMBER, value_of_clause
+from sim.narration import facts
+from sim.narration.facts import Fact, Key
+from sim.narration.names import describe_clause, sentence_case
+from sim.rules.compiler import call
+from sim.rules.world.law import NUMBER, value_of_clause
 
 GOAL_WORDS = {"won": "reached", "lost": "missed", "open": "still open"}
 ICONS = {

@@ -8,7 +8,7 @@ from sim.game.review.calendar_review import AllyRecord
 from sim.game.view.appeals import Appeals
 from sim.gui.i18n import translate
 from sim.gui.number_format import format_number
-from sim.utils.messages import translatable
+from sim.utils.language.messages import translatable
 
 CHOICES = translatable({
     "sent": "You sent troops to {states}", "broke": "You broke your word to {states}", "no": "You said no to {states}",

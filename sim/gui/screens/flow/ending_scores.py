@@ -13,8 +13,8 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, explain
 from sim.gui.screens.common.icons import signed
 from sim.gui.screens.scene.text import LEAST_TEXT, draw_text
-from sim.utils.messages import translatable
-from sim.vocab.number_format import percent
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
 
 MARGIN = 2.5
 """The points by which two scores may differ before the ending calls one better."""

@@ -9,6 +9,7 @@ from sim.game.core.bookmarks import FIRST_DAY, HOUR, last_day, with_seats
 from sim.game.core.scripted_crises import wars_begun_by
 from sim.gui.i18n import translate
 from sim.gui.place_names import localised_name
+from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.merging.extends import Layer, translate_texts
 from sim.scenario.models.bookmarks import BookmarkEntry, SeatStart
 from sim.scenario.models.calendars import ActEntry, AnnouncedCrisis, RivalEntry
@@ -18,7 +19,6 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.catalogues import catalogues_of
 from sim.scenario.reader.discovery import MAIN_FILE, find, shipped
 from sim.scenario.reader.merged_source import read_scenario
-from sim.world.parameters import PARAMETERS
 
 CALENDAR = re.compile(rb"^calendar:", re.MULTILINE)
 TUTORIAL = "first-appeal"

@@ -13,7 +13,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.map.worker import Worker, raise_if_cancelled
 from sim.gui.screens.watch.timeline import Stop, draw_timeline, stops_of
 from sim.gui.view_state import View
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 MANY_DEAD = 1000.0
 """The deaths that make a crisis grave, however slight it was at its outbreak."""

@@ -6,8 +6,6 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
-from sim.compiler.sources import rules_digest
-from sim.engine.compiling import ABOUT_SECONDS, compile_rules, is_compiled
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.save_file import SaveError
@@ -22,8 +20,10 @@ from sim.gui.map.render import scene_of
 from sim.gui.memory_tuning import freeze_gc, release_memory
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.routes import game_screen
-from sim.history.recorded_decisions import RecordError
+from sim.rules.compiler.sources import rules_digest
+from sim.rules.engine.compiling import ABOUT_SECONDS, compile_rules, is_compiled
 from sim.scenario.errors import ScenarioError
+from sim.scenario.record.recorded_decisions import RecordError
 from sim.scenario.result_cache import forget
 
 if TYPE_CHECKING:

@@ -16,7 +16,7 @@ from sim.gui.kit.widgets import button, explain
 from sim.gui.save_slots import file_name, list_saves, place_of, save_game, title_of
 from sim.gui.screens.common.icons import empty
 from sim.gui.view_state import View
-from sim.presentation.flags import flag_code
+from sim.utils.countries.flags import flag_code
 
 if TYPE_CHECKING:
     from sim.gui.app import App

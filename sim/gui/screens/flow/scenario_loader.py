@@ -14,13 +14,13 @@ from sim.game.core.setup import start_of
 from sim.gui.background import start_background_thread
 from sim.gui.i18n import chosen, translate
 from sim.gui.place_names import localised_name
-from sim.history.recorded_decisions import RecordError
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.catalogues import Translations, catalogues_of
 from sim.scenario.reader.discovery import find, path_named, shipped
 from sim.scenario.reader.installed import installed_paths, own_folder
+from sim.scenario.record.recorded_decisions import RecordError
 
 WORLD = "real-timeline"
 FIRST = (WORLD, "siberia", "preserved-ussr", "ukraine-intervention")

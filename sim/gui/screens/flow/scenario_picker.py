@@ -33,14 +33,14 @@ from sim.gui.screens.flow.start_page import EDGE, GAP, LARGEST
 from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within, text_height
 from sim.gui.settings import won_on
-from sim.presentation.flags import flag_code
+from sim.rules.vocab.kinds import CRISES_MODES
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.flags import svg_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.start_dates import day_of_beginning
-from sim.utils.alphabet import ALPHABET
-from sim.utils.translation import languages, list_names
-from sim.vocab.kinds import CRISES_MODES
+from sim.utils.countries.flags import flag_code
+from sim.utils.language.alphabet import ALPHABET
+from sim.utils.language.translation import languages, list_names
 
 USUAL_START = "bloody-january"
 YEARS = re.compile(r",? \d{4}\D+\d{4}.*")

@@ -12,8 +12,8 @@ from sim.gui.kit.modal import dialog
 from sim.gui.kit.theme import PALETTES, SCALES, TEXT_SIZES
 from sim.gui.kit.widgets import button, drop_down, slider, tabs, toggle
 from sim.gui.view_state import View
-from sim.utils.translation import languages
-from sim.vocab.number_format import percent
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.translation import languages
 
 if TYPE_CHECKING:
     from sim.gui.app import App

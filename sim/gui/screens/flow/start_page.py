@@ -30,10 +30,10 @@ from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within
 from sim.gui.settings import won_on
-from sim.presentation.flags import flag_code
 from sim.scenario.errors import ScenarioError
 from sim.utils.asset_paths import asset
-from sim.utils.messages import translatable
+from sim.utils.countries.flags import flag_code
+from sim.utils.language.messages import translatable
 
 EDGE, GAP, WORDS = 32.0, 20.0, 324.0
 """The page's margin, the gap between worlds, and the height of a world's card below its map."""

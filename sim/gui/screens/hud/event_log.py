@@ -10,7 +10,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import button, choice_chip, explain
 from sim.gui.screens.common.icons import LANE_ICONS, empty, lane_colour
 from sim.gui.view_state import View
-from sim.report.events import COUNTED, ChronicleEvent
+from sim.narration.events import COUNTED, ChronicleEvent
 
 FILTER_TITLES = ("All", "Council", "Crises", "Forces", "Members")
 FILTERS: tuple[tuple[str, ...], ...] = ((), ("council",), ("crises",), ("forces",), ("membership", "offices"))

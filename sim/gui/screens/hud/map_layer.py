@@ -25,9 +25,9 @@ from sim.gui.screens.common.legend import legend, mode_bar
 from sim.gui.screens.common.quantity_labels import quantity_name
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
 
 LEGEND = (290.0, 156.0)
 NAMELESS = {"RUS": "Russia"}

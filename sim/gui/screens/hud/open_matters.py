@@ -13,8 +13,8 @@ from sim.gui.kit.lists import scroll
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
-from sim.vocab import kinds
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
 
 ROW, MARGIN = 28.0, 8.0
 

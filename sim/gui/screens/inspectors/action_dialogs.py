@@ -14,11 +14,11 @@ from sim.gui.screens.common.measure_text import effect_preview, price_words, ref
 from sim.gui.screens.common.panel import Flow, body
 from sim.gui.screens.inspectors.organisation import choice_label, clause_sentence, clause_value
 from sim.gui.view_state import View
-from sim.orders.card_actions import POINT
-from sim.orders.edits import Refusal
-from sim.orders.order import Order
-from sim.report.names import clause_title, sentence_case
-from sim.vocab.number_format import percent
+from sim.narration.names import clause_title, sentence_case
+from sim.rules.orders.card_actions import POINT
+from sim.rules.orders.edits import Refusal
+from sim.rules.orders.order import Order
+from sim.rules.vocab.number_format import percent
 
 WIDE, HIGH = 600.0, 400.0
 LIST = 420.0

@@ -18,9 +18,9 @@ from sim.gui.i18n import translate, translate_term
 from sim.gui.screens.common.icons import men
 from sim.gui.screens.common.measure_text import refusal_words
 from sim.gui.view_state import View
-from sim.orders.order import is_clause_motion
-from sim.report.names import sentence_case
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.rules.orders.order import is_clause_motion
+from sim.rules.vocab.number_format import percent
 
 CATEGORY_TITLES = {
     "council": "Council", "states": "Diplomacy", "forces": "Forces", "convoys": "Convoys", "budget": "Budget",

@@ -13,7 +13,7 @@ from sim.gui.screens.common.measure_text import effect_preview, price_words, ref
 from sim.gui.screens.common.panel import Flow, body, head
 from sim.gui.screens.inspectors.action_topics import CATEGORY_TITLES, Topic, categories_of
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
 
 COLUMNS = 3
 PREVIEWED = ("assign", "garrison", "finance", "propose", "amend")

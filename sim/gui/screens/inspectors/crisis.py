@@ -12,8 +12,8 @@ from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.screens.inspectors.actions import action_rows
 from sim.gui.screens.voting.vote_count import verdict_title
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
-from sim.vocab import kinds
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
 
 APPEAL_WORDS = (
     "no appeal yet",

@@ -13,9 +13,9 @@ from sim.gui.kit.widgets import bar, button, chip
 from sim.gui.screens.common.icons import men, money
 from sim.gui.screens.common.panel import Flow, body, empty_panel, head, headline
 from sim.gui.view_state import View
-from sim.report.names import sentence_case
-from sim.vocab import kinds
-from sim.vocab.contingents import AIR, CAVEATS, SEA
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.rules.vocab.contingents import AIR, CAVEATS, SEA
 
 ANSWER_WORDS = ("no answer yet", "contributes", "refuses")
 

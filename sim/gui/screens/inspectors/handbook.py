@@ -2,7 +2,6 @@
 
 from typing import NamedTuple
 
-from sim.charter.articles import ARTICLES, Article
 from sim.game.cards.dealing import HAND
 from sim.game.cards.ledger import season_price
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
@@ -15,12 +14,13 @@ from sim.gui.kit.widgets import button, tabs
 from sim.gui.number_format import exact
 from sim.gui.screens.common.panel import body, head
 from sim.gui.view_state import View
-from sim.living.meters import MIDDLE_RISK
-from sim.report.names import sentence_case
-from sim.vocab.number_format import percent
-from sim.vocab.theatre import FREE_COMMANDS
-from sim.world.calendars import MOST_VISITS, VISIT_DAYS
-from sim.world.parameters import PARAMETERS, Parameter
+from sim.narration.names import sentence_case
+from sim.rules.charter.articles import ARTICLES, Article
+from sim.rules.living_history.meters import MIDDLE_RISK
+from sim.rules.vocab.number_format import percent
+from sim.rules.vocab.theatre import FREE_COMMANDS
+from sim.rules.world.calendars import MOST_VISITS, VISIT_DAYS
+from sim.rules.world.parameters import PARAMETERS, Parameter
 
 STATUS_WORDS = {
     "verified_text": "Checked against the source.", "verified_by_report": "A report states the rule.",

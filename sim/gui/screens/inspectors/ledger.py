@@ -18,7 +18,7 @@ from sim.gui.screens.common.icons import money
 from sim.gui.screens.common.panel import head
 from sim.gui.screens.common.quantity_labels import is_shown
 from sim.gui.view_state import View
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 WIDEST = 1240.0
 """Logical pixels of the wide panels, at most."""

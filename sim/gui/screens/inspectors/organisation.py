@@ -14,10 +14,10 @@ from sim.gui.screens.common.panel import Flow, body, empty_panel, head
 from sim.gui.screens.inspectors.force import day_text
 from sim.gui.screens.inspectors.quantity_rows import share_row
 from sim.gui.view_state import View
-from sim.report.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
+from sim.narration.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
 from sim.scenario.start_dates import day_of_beginning
-from sim.vocab import kinds
-from sim.vocab.number_format import percent
 
 SHARES = ("credibility", "cohesion", "interoperability", "budget_paid", "channel", "air_defence", "arms_discount")
 

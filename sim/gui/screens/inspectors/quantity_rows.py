@@ -12,8 +12,8 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, explain
 from sim.gui.screens.common.panel import Flow
 from sim.gui.screens.common.quantity_labels import quantity_name
-from sim.report.names import sentence_case
-from sim.world.tables.polity import ORGANISATIONS, SEATS, STATES
+from sim.narration.names import sentence_case
+from sim.rules.world.tables.polity import ORGANISATIONS, SEATS, STATES
 
 MEANINGS = {field.name: field.meaning for field in (*ORGANISATIONS.fields, *STATES.fields, *SEATS.fields)}
 BAD = ("engaged", "protest", "outside_patron", "grievance", "arrears", "boycott")

@@ -16,9 +16,9 @@ from sim.gui.screens.common.quantity_labels import is_shown, quantity_name
 from sim.gui.screens.inspectors.actions import action_rows
 from sim.gui.screens.inspectors.quantity_rows import point, share_row
 from sim.gui.view_state import View
-from sim.vocab import kinds
-from sim.vocab.calendar import DAYS_IN_YEAR
-from sim.vocab.number_format import percent
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.vocab.number_format import percent
 
 SHARES = ("stability", "readiness", "legitimacy", "reputation", "engaged", "outside_patron", "protest", "democracy")
 

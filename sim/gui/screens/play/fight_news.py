@@ -12,8 +12,8 @@ from sim.gui.screens.scene.war.news import toll_words
 from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, Beat
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat, held_words, mornings_of
-from sim.report.names import sentence_case
-from sim.vocab.theatre import RUNNING
+from sim.narration.names import sentence_case
+from sim.rules.vocab.theatre import RUNNING
 
 
 class FightNews:

@@ -32,10 +32,10 @@ from sim.gui.screens.common.icons import dollars
 from sim.gui.screens.common.meter_tooltips import meter_tip
 from sim.gui.screens.play.meter_news import Shift
 from sim.gui.screens.scene.drawing import EDGE, draw_header
-from sim.orders.prices import free_influence, free_money
-from sim.presentation.flags import flag_code
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
+from sim.narration.names import sentence_case
+from sim.rules.orders.prices import free_influence, free_money
+from sim.utils.countries.flags import flag_code
+from sim.utils.language.messages import translatable
 
 GAUGES = translatable({
     "security": "Lost land lowers it, half as much if a front regains it. The dead count by population. A defeat costs office.",

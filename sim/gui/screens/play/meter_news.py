@@ -12,11 +12,11 @@ from sim.game.view.situation import Situation
 from sim.gui.i18n import translate, translate_term
 from sim.gui.screens.play.news import answer_title
 from sim.gui.screens.scene.stage import Block
-from sim.report.names import sentence_case
-from sim.report.positions.reasons import DEEDS
-from sim.utils.messages import translatable
-from sim.vocab import kinds
-from sim.vocab.cards import ASKED, LEFT, LEVELS
+from sim.narration.names import sentence_case
+from sim.narration.positions.reasons import DEEDS
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import ASKED, LEFT, LEVELS
+from sim.utils.language.messages import translatable
 
 NOTABLE = 5
 """The points from which a change is shown in the scene. A smaller one is in its gauge's tooltip."""

@@ -16,7 +16,7 @@ from sim.gui.screens.play.narration import roll_call_of
 from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.drawing import EDGE, CouncilScene, Moment, draw_header
 from sim.gui.screens.scene.stage import Card, Stage
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
 
 if TYPE_CHECKING:
     from sim.gui.app import App

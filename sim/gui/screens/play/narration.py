@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from sim.engine.run import Ruling
 from sim.game.briefs.records import Brief
 from sim.game.core.goals import Goal
 from sim.game.review.calendar_review import graded_seat
@@ -41,9 +40,10 @@ from sim.gui.screens.watch.beats import (
 from sim.gui.screens.watch.bridges import bridge_between
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.fighting import LostLand
-from sim.report.names import sentence_case
-from sim.vocab import kinds
-from sim.vocab.cards import LEVELS
+from sim.narration.names import sentence_case
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import kinds
+from sim.rules.vocab.cards import LEVELS
 
 NEWS = "news"
 """The name of a beat that belongs to no crisis."""

@@ -3,7 +3,6 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from sim.compiler import call
 from sim.game.briefs.chapters import news_of
 from sim.game.briefs.records import Brief, Reading, Stand
 from sim.game.briefs.wording import states_words
@@ -24,13 +23,14 @@ from sim.gui.screens.common.card_text import format_meter_changes
 from sim.gui.screens.scene.roll_call import BALLOTS
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.results import dead_words
-from sim.report.names import sentence_case
+from sim.narration.names import sentence_case
+from sim.rules.calendars.schedule import cost_of_defeat
+from sim.rules.compiler import call
+from sim.rules.vocab import theatre
+from sim.rules.vocab.calendars import FULL
+from sim.rules.vocab.cards import ASKED, LEFT
 from sim.scenario.models.bookmarks import ADDED_CRISIS
-from sim.summits.schedule import cost_of_defeat
-from sim.utils.messages import translatable
-from sim.vocab import theatre
-from sim.vocab.calendars import FULL
-from sim.vocab.cards import ASKED, LEFT
+from sim.utils.language.messages import translatable
 
 MOST_RESULTS, MOST_GOALS = 2, 4
 """The results of cards, and the goals, that one beat tells."""

@@ -24,9 +24,9 @@ from sim.gui.screens.scene.roll_call import without_long_remarks
 from sim.gui.screens.scene.stage import Block, Card, Journey, MapView, Spot, Stage, Stance
 from sim.gui.screens.scene.war.marks import UNIT
 from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES
-from sim.orders.prices import open_crisis_index
-from sim.report.names import sentence_case
-from sim.vocab.contingents import CAVEATS
+from sim.narration.names import sentence_case
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.vocab.contingents import CAVEATS
 
 REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from sim.compiler import call
 from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
 from sim.game.briefs.war_plans import FAR_OFF, PlanWords
 from sim.gui.i18n import translate
@@ -12,9 +11,10 @@ from sim.gui.screens.scene.war.panels import IN_STRENGTH, tone_of
 from sim.gui.screens.scene.war.race import capture_milestones
 from sim.gui.screens.scene.war_records import Advance, March, Milestone, War
 from sim.gui.screens.scene.war_stage import war_stage
-from sim.theatre.front.movement import march
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
+from sim.rules.compiler import call
+from sim.rules.fights.front.movement import march
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
 
 
 def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: str) -> Stage:

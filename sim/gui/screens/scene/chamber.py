@@ -4,7 +4,6 @@ from collections.abc import Callable, Iterable, Mapping
 from datetime import date
 from functools import cached_property
 
-from sim.compiler import call
 from sim.game.briefs.wording import article_words, states_words
 from sim.game.core.snapshot import Snapshot
 from sim.gui.i18n import chosen
@@ -23,17 +22,18 @@ from sim.gui.place_names import capitals_on
 from sim.gui.portrait_choice import government_under
 from sim.gui.screens.scene.sites import Site, site_of
 from sim.gui.screens.scene.stage import MapView, Seat, Spot
-from sim.presentation.flags import flag_code
-from sim.report.invented_names import Name, spell
-from sim.report.names import sentence_case
-from sim.report.script import narrated_wars
-from sim.report.wars.fronts import Wars, open_wars
+from sim.narration.invented_names import Name, spell
+from sim.narration.names import sentence_case
+from sim.narration.script import narrated_wars
+from sim.narration.war_fronts import Wars, open_wars
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.facts import power_in
+from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.vocab import kinds
-from sim.world.buffer import StateBuffer
-from sim.world.facts import power_in
-from sim.world.layout import Setting
+from sim.utils.countries.flags import flag_code
 
 ENEMY = Look("enemy", "", (176, 58, 48))
 FADED_ENEMY = Look("enemy", "", (136, 72, 70))
@@ -97,7 +97,7 @@ class Chamber:
         return article_words(self.names, self.council, self.day)
 
     def allows_defence(self, case: int) -> bool:
-        """Return whether the charter allows collective defence in a legal case (`sim.vocab.law`)."""
+        """Return whether the charter allows collective defence in a legal case (`sim.rules.vocab.law`)."""
         return bool(self.measures_in(case) >> kinds.COLLECTIVE_DEFENCE & 1)
 
     def measures_in(self, case: int) -> int:

@@ -11,7 +11,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, explain
 from sim.gui.screens.scene.stage import Block, Card, Stance
 from sim.gui.screens.scene.text import LEAST_TEXT, draw_text, size_within, text_height
-from sim.vocab.number_format import percent
+from sim.rules.vocab.number_format import percent
 
 MARGIN, PICTURE, LEAST_PICTURE, INDENT = 16.0, 92.0, 34.0, 30.0
 TYPE_SIZES = ((27.0, 17.0, 15.0), (23.0, 16.0, 14.0), (20.0, 15.0, 14.0), (17.0, 14.0, 14.0))

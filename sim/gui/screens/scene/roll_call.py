@@ -9,16 +9,16 @@ from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, MapView, Seat, Spot, Stage, Stance
 from sim.gui.screens.scene.table import MOST_SEATS
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS, ballot_tip, title_of
-from sim.report.appeals import MANY
-from sim.report.law import RuleInForce, rule_in_force
-from sim.report.names import sentence_case
-from sim.report.phrases import BECAUSE
-from sim.report.positions.reasons import stated_motive
-from sim.report.ruling_view import RulingView
-from sim.report.rulings import VoteReason
+from sim.narration.appeals import MANY
+from sim.narration.law import RuleInForce, rule_in_force
+from sim.narration.names import sentence_case
+from sim.narration.phrases import BECAUSE
+from sim.narration.positions.reasons import stated_motive
+from sim.narration.ruling_view import RulingView
+from sim.narration.rulings import VoteReason
+from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
-from sim.utils.messages import translatable
-from sim.vocab import kinds
+from sim.utils.language.messages import translatable
 
 BALLOTS = {
     "yes": Stance(translatable("Yes"), "check", "good"),

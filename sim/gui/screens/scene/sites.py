@@ -11,12 +11,12 @@ from sim.gui.map.adapter import with_places
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import degrees_apart
 from sim.gui.place_names import localised_name
-from sim.report.script import is_off_map
-from sim.report.theatres import PlaceSeen, TheatreView, dated_place_names, place_names, seen_theatre
+from sim.narration.script import is_off_map
+from sim.narration.theatres import PlaceSeen, TheatreView, dated_place_names, place_names, seen_theatre
+from sim.rules.world.layout import World
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.world.layout import World
 
 SETTLEMENTS = ("capital", "city", "town")
 REACHED = 1.9

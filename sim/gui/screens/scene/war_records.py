@@ -8,9 +8,9 @@ import numpy as np
 from sim.game.battles.fight_day import FightDay
 from sim.game.briefs.dispatches import Dispatch
 from sim.gui.map.marker_data import Place
-from sim.report.names import sentence_case
-from sim.vocab.calendar import NEVER
-from sim.vocab.theatre import RUNNING
+from sim.narration.names import sentence_case
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.theatre import RUNNING
 
 VISIBLE = 0.02
 """The least share of a sector by which an advance must differ from the front to get a line of its own."""

@@ -2,9 +2,8 @@
 
 import numpy as np
 
-from sim.batch.fronts.grounds import Fight
-from sim.batch.fronts.layout import WATER, road_start
-from sim.compiler import call
+from sim.experiments.batch.fronts.grounds import Fight
+from sim.experiments.batch.fronts.layout import WATER, road_start
 from sim.game.battles.balance import read_balance
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.gui.i18n import translate, translate_term
@@ -16,13 +15,14 @@ from sim.gui.screens.scene.sites import named_theatre
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.refusals import refusals
 from sim.gui.screens.scene.war_records import Geography, Party, Town, War
-from sim.orders.prices import open_crisis_index
-from sim.orders.troop_orders import theatre_of
-from sim.report.names import sentence_case
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.world.calendars import is_announced
-from sim.world.crises.occupation import country_of
+from sim.narration.names import sentence_case
+from sim.rules.compiler import call
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.world.calendars import is_announced
+from sim.rules.world.crises.occupation import country_of
 
 NARROWEST_KM = 60.0
 """On a larger scale the atlas's borders would look coarse."""

@@ -3,11 +3,11 @@
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.icons import motive_label, signed
-from sim.report.names import sentence_case
-from sim.report.positions.motives import icon_of
-from sim.report.ruling_view import RulingView
-from sim.report.rulings import VoteReason
-from sim.vocab.number_format import percent
+from sim.narration.names import sentence_case
+from sim.narration.positions.motives import icon_of
+from sim.narration.ruling_view import RulingView
+from sim.narration.rulings import VoteReason
+from sim.rules.vocab.number_format import percent
 
 UNSAID = "circle-help"
 """The icon for an undisclosed motive."""

@@ -11,7 +11,7 @@ from sim.gui.screens.common.icons import empty
 from sim.gui.screens.common.panel import head
 from sim.gui.screens.voting.vote_count import VERDICT_WORDS, title_of, verdict_title
 from sim.gui.view_state import View
-from sim.report.ruling_view import RulingView
+from sim.narration.ruling_view import RulingView
 
 FATE_TITLES = {"": "All", "passed": "Passed", "failed": "Failed"}
 

@@ -2,16 +2,16 @@
 
 from datetime import date
 
-from sim.compiler import call
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import APPEAL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.report.names import sentence_case
-from sim.report.positions.reasons import CLOSE, DEEDS
-from sim.vocab import kinds, law
-from sim.world.crises.cases import case_of, measures_in_crisis
+from sim.narration.names import sentence_case
+from sim.narration.positions.reasons import CLOSE, DEEDS
+from sim.rules.compiler import call
+from sim.rules.vocab import kinds, law
+from sim.rules.world.crises.cases import case_of, measures_in_crisis
 
 TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
 MOST_MEMORIES, LEAST_MEMORY = 3, 0.25

@@ -2,15 +2,15 @@
 
 from typing import NamedTuple
 
-from sim.engine.run import Ruling
 from sim.game.watch.story import Story
 from sim.gui.place_names import translated
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Stage
-from sim.report.ruling_view import RulingView, decided
-from sim.report.rulings import leanings
+from sim.narration.ruling_view import RulingView, decided
+from sim.narration.rulings import leanings
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
 
 BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME = "bridge", "appeal", "roll call", "deployment", "outcome"
 FIGHTING = "fighting"

@@ -15,14 +15,14 @@ from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch.beats import BRIDGE, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.outcome import outcome_title
-from sim.report.names import sentence_case
-from sim.report.sentences import EventContext, describe_event
-from sim.report.wars.fronts import open_wars
+from sim.narration.names import sentence_case
+from sim.narration.sentences import EventContext, describe_event
+from sim.narration.war_fronts import open_wars
+from sim.rules.vocab import kinds, law
+from sim.rules.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.organisations import Renewal
-from sim.utils.messages import translatable
-from sim.vocab import kinds, law
-from sim.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT
+from sim.utils.language.messages import translatable
 
 ICONS = {
     kinds.E_DISSOLVED: "split", kinds.E_SPLIT: "split", kinds.E_MERGED: "merge", kinds.E_LEFT: "log-out",

@@ -9,7 +9,7 @@ from sim.gui.screens.scene.war_records import Advance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.fighting import occupied_words
 from sim.gui.screens.watch.programme import Act, Replay
-from sim.vocab.number_format import percent
+from sim.rules.vocab.number_format import percent
 
 
 def with_samples(stage: Stage, samples: tuple[Episode, ...] | None) -> Stage:

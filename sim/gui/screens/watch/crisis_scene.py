@@ -2,7 +2,6 @@
 
 import numpy as np
 
-from sim.compiler import call
 from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.story import Story
@@ -11,11 +10,12 @@ from sim.gui.illustration_choice import in_climate
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES, chamber_on
-from sim.report.names import sentence_case
-from sim.report.sentences import EventContext, describe_event
-from sim.theatre.losses import theatre_is_pogrom
-from sim.utils.messages import translatable
-from sim.vocab import kinds, theatre
+from sim.narration.names import sentence_case
+from sim.narration.sentences import EventContext, describe_event
+from sim.rules.compiler import call
+from sim.rules.fights.losses import theatre_is_pogrom
+from sim.rules.vocab import kinds, theatre
+from sim.utils.language.messages import translatable
 
 STAKES = translatable({
     theatre.RAID: "The safety of its towns", theatre.CLASH: "Control of the border", theatre.LAND: "Who keeps the land",

@@ -21,9 +21,9 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import DEPLOYMENT, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.non_senders import stance_at_home
-from sim.report.names import instrument_words, sentence_case
-from sim.utils.messages import translatable
-from sim.vocab import contingents, kinds
+from sim.narration.names import instrument_words, sentence_case
+from sim.rules.vocab import contingents, kinds
+from sim.utils.language.messages import translatable
 
 MOST_FIGURES = 8
 """The room for figures on contingents. Their troops come first; days that do not fit are put in words."""

@@ -5,7 +5,6 @@ from itertools import pairwise
 
 import numpy as np
 
-from sim.charter.contributions import ANSWER_NO
 from sim.game.battles.balance import read_balance
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.briefs.dispatches import dispatches_of
@@ -23,11 +22,12 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import FIGHTING, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.outcome import outcome_title
-from sim.orders.troop_orders import side_seen_by, theatre_of
-from sim.report.names import sentence_case
-from sim.utils.translation import list_names
-from sim.vocab import kinds
-from sim.vocab import theatre as words
+from sim.narration.names import sentence_case
+from sim.rules.charter.contributions import ANSWER_NO
+from sim.rules.orders.troop_orders import side_seen_by, theatre_of
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.utils.language.translation import list_names
 
 MOST_MORNINGS = 32
 """The mornings that one beat samples, beside those around a capture. Each is simulated again."""

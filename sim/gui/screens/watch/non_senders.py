@@ -2,15 +2,15 @@
 
 import numpy as np
 
-from sim.charter.contributions import ANSWER_NO, ANSWER_YES
-from sim.compiler import call
 from sim.game.watch.episodes import Episode
 from sim.game.watch.senders import force_index
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.stage import Stance
-from sim.vocab import contingents, kinds
-from sim.world.layout import World
-from sim.world.military.belligerents import fights_at_home
+from sim.rules.charter.contributions import ANSWER_NO, ANSWER_YES
+from sim.rules.compiler import call
+from sim.rules.vocab import contingents, kinds
+from sim.rules.world.layout import World
+from sim.rules.world.military.belligerents import fights_at_home
 
 
 def stance_at_home(world: World, episode: Episode, state: int) -> tuple[Stance | None, str]:

@@ -9,13 +9,13 @@ from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import OUTCOME, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.report.appeals import MANY, format_delay
-from sim.report.names import sentence_case
-from sim.report.script import crises_off_land, outcome_to_tell
-from sim.report.sentences import EventContext
-from sim.report.wars.fronts import front_words
-from sim.vocab import deeds, kinds
-from sim.vocab.theatre import HELD_OUT, SETTLED
+from sim.narration.appeals import MANY, format_delay
+from sim.narration.names import sentence_case
+from sim.narration.script import crises_off_land, outcome_to_tell
+from sim.narration.sentences import EventContext
+from sim.narration.war_fronts import front_words
+from sim.rules.vocab import deeds, kinds
+from sim.rules.vocab.theatre import HELD_OUT, SETTLED
 
 
 def outcome_title(scene: CrisisScene, later: Chamber) -> str:

@@ -15,7 +15,7 @@ from sim.gui.screens.watch.bridges import bridge_before, ending_of, opening_of
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.fighting import LostLand
 from sim.gui.screens.watch.timeline import Stop, stops_of
-from sim.vocab import kinds
+from sim.rules.vocab import kinds
 
 T = TypeVar("T")
 OPENING = -1

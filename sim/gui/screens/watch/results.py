@@ -9,10 +9,10 @@ from sim.game.briefs.war_reports import rounded
 from sim.game.watch.episodes import ADOPTED, MUSTER, Answer, Episode, is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Block, Stance
-from sim.history.recorded_decisions import Occasion
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
-from sim.vocab import kinds, theatre
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds, theatre
+from sim.scenario.record.recorded_decisions import Occasion
+from sim.utils.language.messages import translatable
 
 ANSWERS: dict[Answer, Stance] = {
     "troops": Stance(translatable("Troops"), "plane", "good"),

@@ -28,9 +28,9 @@ from sim.gui.screens.watch.comparisons import is_same_war, source_block, with_bo
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
 from sim.gui.screens.watch.vote import with_dropped_objections
-from sim.report.appeals import format_delay
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
+from sim.narration.appeals import format_delay
+from sim.narration.names import sentence_case
+from sim.utils.language.messages import translatable
 
 if TYPE_CHECKING:
     from sim.gui.app import App

@@ -20,8 +20,8 @@ from sim.gui.screens.scene.sites import site_of
 from sim.gui.screens.scene.text import LEAST_TEXT
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.results import ANSWERS, answer_words
-from sim.report.names import sentence_case
-from sim.utils.messages import translatable
+from sim.narration.names import sentence_case
+from sim.utils.language.messages import translatable
 
 BEAT_WORDS = translatable({
     APPEAL: ("Appeal", "Appeal"), ROLL_CALL: ("Roll call", "No vote"), DEPLOYMENT: ("Deployment", "No troops"),

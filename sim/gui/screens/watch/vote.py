@@ -2,7 +2,6 @@
 
 from datetime import date
 
-from sim.engine.run import Ruling
 from sim.game.briefs.wording import states_words
 from sim.game.watch.episodes import Episode, is_about_troops
 from sim.gui.i18n import translate
@@ -13,14 +12,15 @@ from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import ROLL_CALL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.report.appeals import MANY
-from sim.report.names import sentence_case
-from sim.report.phrases import BECAUSE
-from sim.report.positions.motives import MOTIVES
-from sim.report.positions.reasons import DEEDS
-from sim.report.rulings import VoteReason
+from sim.narration.appeals import MANY
+from sim.narration.names import sentence_case
+from sim.narration.phrases import BECAUSE
+from sim.narration.positions.motives import MOTIVES
+from sim.narration.positions.reasons import DEEDS
+from sim.narration.rulings import VoteReason
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
-from sim.vocab import kinds
 
 OPEN_DAYS = 14
 """The days after an outbreak in which a council may still decide on lesser help."""

@@ -4,10 +4,10 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import Discriminator, Field, Tag
 
+from sim.rules.vocab.cards import FIGHTS
 from sim.scenario.models.card_logic.card_conditions import join_conditions, translate_past
 from sim.scenario.models.common import Identifier, Strict
 from sim.scenario.reader.document import KeyPath
-from sim.vocab.cards import FIGHTS
 
 if TYPE_CHECKING:
     Fight = str

@@ -4,6 +4,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import ClassVar
 
+from sim.rules.script import opcodes
+from sim.rules.world.tables.quantities import A_NUMBER, ANY
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Strict
 from sim.scenario.models.crises import CrisisEffect
@@ -11,8 +13,6 @@ from sim.scenario.models.effects.operands import share_in
 from sim.scenario.models.effects.wording import EffectDescription, Reader, Sentence
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.reader.document import KeyPath
-from sim.script import opcodes
-from sim.world.tables.quantities import A_NUMBER, ANY
 
 
 @dataclass

@@ -4,14 +4,14 @@ from typing import Annotated
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
+from sim.rules.vocab.cards import ME
 from sim.scenario.models.common import Identifier, Strict, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.encoder import Instruction, ScriptError
 from sim.scenario.models.pictures import Illustration
-from sim.script import opcodes
-from sim.script.opcodes import A_NUMBER, A_TRUTH
-from sim.vocab.cards import ME
 
 MOST_OPTIONS = 12
 

@@ -2,13 +2,13 @@
 
 from pydantic import Field
 
+from sim.rules.script import opcodes
+from sim.rules.world.law import FIRST_DECLARED
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.organisations import describe_amendment
 from sim.scenario.models.encoder import ScriptError
-from sim.script import opcodes
-from sim.world.law import FIRST_DECLARED
 
 
 class ProposeClause(EffectBody):

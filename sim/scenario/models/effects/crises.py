@@ -4,6 +4,10 @@ from typing import Annotated, Literal
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.theatre import CHALLENGER, OUTCOMES
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import Coded, Day, Identifier, Quantity, Share
 from sim.scenario.models.crises import Country, CrisisEffect, Outcome
@@ -12,10 +16,6 @@ from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount, Si
 from sim.scenario.models.effects.wording import Reader, amount_of, of_event, of_organisation
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import TroopRung
-from sim.script import opcodes
-from sim.vocab import kinds
-from sim.vocab.calendar import NEVER
-from sim.vocab.theatre import CHALLENGER, OUTCOMES
 
 
 class Crisis(CrisisEffect, EffectBody):

@@ -4,13 +4,13 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import deals
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import MOST_MONEY, MoneyAmount
 from sim.scenario.models.effects.wording import Reader
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.vocab import deals
 
 Promised = Literal["support", "office", "troops", "stay", "base_open", "base_closed"]
 PAID = ("money", "debt_relief", "gas", "arms")

@@ -5,14 +5,14 @@ from typing import Annotated, Literal
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import history, kinds
 from sim.scenario.models.common import Identifier, Signed, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import ShareAmount, SignedAmount, States, listed
 from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of, of_organisation, untold
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.history_entries import Pair, Regime, Term, Year
-from sim.script import opcodes
-from sim.vocab import history, kinds
 
 BASES = ("", "open", "closed")
 """The states of a base in an instruction."""

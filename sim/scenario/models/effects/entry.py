@@ -6,12 +6,12 @@ from typing import Annotated, Any, Union, get_args
 
 from pydantic import BeforeValidator, Discriminator, Field, Tag, create_model
 
+from sim.rules.script import opcodes
+from sim.rules.world.tables.quantities import A_TRUTH
 from sim.scenario.models.common import Strict, unknown_word
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.reader.document import KeyPath
-from sim.script import opcodes
-from sim.world.tables.quantities import A_TRUTH
 
 EFFECTS_SAID_OTHERWISE = {
     "accede": "join",

@@ -4,12 +4,12 @@ from typing import Self
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import MOST_TROOPS, TroopAmount
 from sim.scenario.models.effects.wording import Reader
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
 
 
 class Garrison(EffectBody):

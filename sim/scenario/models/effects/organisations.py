@@ -5,6 +5,9 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds
+from sim.rules.world.law import CLAUSE, NUMBER
 from sim.scenario.models.charter_clauses import clauses_of
 from sim.scenario.models.charters import FIRST_AGAINST, MEASURES, Charter, Measure, amended
 from sim.scenario.models.common import Identifier, Share, Text
@@ -13,9 +16,6 @@ from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount
 from sim.scenario.models.effects.wording import Reader, of_organisation, of_seat
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import Rung, StandingForce
-from sim.script import opcodes
-from sim.vocab import kinds
-from sim.world.law import CLAUSE, NUMBER
 
 OFFICES = ("the chair", "the office of secretary general")
 RULE_ON_BASES = ("council.foreign_base.rule", "council.foreign_base.majority")

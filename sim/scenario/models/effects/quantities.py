@@ -6,15 +6,10 @@ from typing import Annotated, Any
 from pydantic import Field, ValidationInfo, create_model, field_validator, model_validator
 from pydantic_core import PydanticKnownError
 
-from sim.scenario.models.common import Identifier, day_or_word, unknown_word
-from sim.scenario.models.effects.base import EffectBody, Encoder
-from sim.scenario.models.effects.operands import COMPUTED, EXPRESSION, Amount, is_expression, share_in
-from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of
-from sim.scenario.models.encoder import Instruction, ScriptError
-from sim.script import opcodes
-from sim.script.opcodes import OPCODES
-from sim.vocab.history import REGIMES
-from sim.world.tables.quantities import (
+from sim.rules.script import opcodes
+from sim.rules.script.opcodes import OPCODES
+from sim.rules.vocab.history import REGIMES
+from sim.rules.world.tables.quantities import (
     A_DATE,
     A_NUMBER,
     A_REGIME,
@@ -30,7 +25,12 @@ from sim.world.tables.quantities import (
     STATE,
     Quantity,
 )
-from sim.world.tables.resources import WORLD_TABLES
+from sim.rules.world.tables.resources import WORLD_TABLES
+from sim.scenario.models.common import Identifier, day_or_word, unknown_word
+from sim.scenario.models.effects.base import EffectBody, Encoder
+from sim.scenario.models.effects.operands import COMPUTED, EXPRESSION, Amount, is_expression, share_in
+from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of
+from sim.scenario.models.encoder import Instruction, ScriptError
 
 QUANTITIES = {row.name: (number, row) for number, row in enumerate(OPCODES) if row.group == "quantity"}
 """The registered quantities that `shift` and `set` can change."""

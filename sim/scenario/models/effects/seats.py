@@ -2,11 +2,11 @@
 
 from pydantic import Field
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.wording import of_seat
-from sim.script import opcodes
-from sim.vocab import kinds
 
 
 class Sign(EffectBody):

@@ -6,14 +6,14 @@ from typing import Annotated
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds
 from sim.scenario.models.common import Identifier, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.wording import Reader
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.flags import FlagEntry
 from sim.scenario.models.protocols import EffectView, ScenarioView
-from sim.script import opcodes
-from sim.vocab import kinds
 
 ROUNDING = 0.0011
 """How far shares may miss 1, so that thirds can be written as 0.333."""

@@ -4,6 +4,8 @@ from typing import Annotated, Literal, Self
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab.contingents import CAVEATS
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import (
@@ -15,8 +17,6 @@ from sim.scenario.models.effects.operands import (
 )
 from sim.scenario.models.effects.wording import Reader
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.vocab.contingents import CAVEATS
 
 
 class SendTroops(EffectBody):

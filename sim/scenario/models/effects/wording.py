@@ -7,8 +7,8 @@ as on the screens. Text passed to `say`, `of_seat`, `of_organisation` or `of_eve
 from collections.abc import Callable
 from typing import NamedTuple, Protocol
 
+from sim.rules.script import opcodes
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
 
 MINUS = "\N{MINUS SIGN}"
 
@@ -22,7 +22,7 @@ class EffectDescription(NamedTuple):
 
 
 class Reader(Protocol):
-    """Names and translations for the player who reads a description. Implemented by `sim.report.effects.Viewpoint`."""
+    """Names and translations for the player who reads a description. Implemented by `sim.narration.effects.Viewpoint`."""
 
     @property
     def you(self) -> int:

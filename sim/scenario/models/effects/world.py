@@ -4,13 +4,13 @@ from typing import ClassVar, Literal
 
 from pydantic import Field, model_validator
 
+from sim.rules.script import opcodes
+from sim.rules.vocab import kinds
 from sim.scenario.models.common import Identifier
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount
 from sim.scenario.models.effects.wording import Reader, of_event
 from sim.scenario.models.encoder import Instruction
-from sim.script import opcodes
-from sim.vocab import kinds
 
 UNITS = ("is formed", "moves to {}", "is disbanded")
 

@@ -23,10 +23,10 @@ from sim.gui.screens.scene.war.panels import ROUTE_ICONS, draw_banner, tone_of
 from sim.gui.screens.scene.war.placement import Placement
 from sim.gui.screens.scene.war.roads import Roads, land_at_stake, paint_ground, unit
 from sim.gui.screens.scene.war_records import Advance, Geography, Party, War
-from sim.utils.messages import translatable
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.vocab.number_format import percent
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
 
 TOWN, UNIT = "war.town.", "war.unit."
 """The prefixes of the ids of what can be pressed."""

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from sim.charter.contributions import ANSWER_NO
 from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import FightDay, Force, Help
 from sim.game.briefs.war_reports import balance_words, is_even, rounded
@@ -16,12 +15,13 @@ from sim.gui.kit.widgets import bar, explain
 from sim.gui.number_format import format_number
 from sim.gui.screens.scene.text import draw_text, text_height
 from sim.gui.screens.scene.war_records import War
-from sim.theatre.prospects import SPENT
-from sim.utils.messages import translatable
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER
-from sim.vocab.contingents import GUARD_ONLY
-from sim.vocab.number_format import percent
+from sim.rules.charter.contributions import ANSWER_NO
+from sim.rules.fights.prospects import SPENT
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.contingents import GUARD_ONLY
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
 
 MARGIN, ROW, MOST_ROWS = 16.0, 40.0, 6
 ROUTE_ICONS = ("hourglass", "tent", "truck", "plane", "ship")

@@ -13,10 +13,10 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.scene.war.panels import ROUTE_ICONS, tone_of
 from sim.gui.screens.scene.war_records import Milestone, War
-from sim.report.names import sentence_case
-from sim.vocab import kinds
-from sim.vocab import theatre as words
-from sim.vocab.calendar import NEVER, WEEK
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.calendar import NEVER, WEEK
 
 NODE, GAP, CLOCK = 9.0, 10.0, 140.0
 """The radius of a milestone, the room between two labels, and the width of the count of days."""

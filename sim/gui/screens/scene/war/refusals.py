@@ -4,17 +4,17 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from sim.charter.contributions import ANSWER_NO
-from sim.compiler import call
 from sim.gui.i18n import translate
-from sim.judgement.contribution import adopting_ruling, contribution_utility, is_unable
-from sim.report.positions.reasons import LEAST_MOTIVE
-from sim.utils.messages import translatable
-from sim.vocab import kinds
-from sim.vocab.questions import MOTIVES
-from sim.world.buffer import StateBuffer
-from sim.world.layout import Setting
-from sim.world.military.belligerents import fights_at_home
+from sim.narration.positions.reasons import LEAST_MOTIVE
+from sim.rules.charter.contributions import ANSWER_NO
+from sim.rules.compiler import call
+from sim.rules.judgement.contribution import adopting_ruling, contribution_utility, is_unable
+from sim.rules.vocab import kinds
+from sim.rules.vocab.questions import MOTIVES
+from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.layout import Setting
+from sim.rules.world.military.belligerents import fights_at_home
+from sim.utils.language.messages import translatable
 
 REASONS = translatable({
     "solidarity": "no sympathy", "dependence": "follows its patron", "relations": "ties to the enemy",

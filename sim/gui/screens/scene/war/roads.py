@@ -14,7 +14,7 @@ from sim.gui.map.marker_data import Place
 from sim.gui.map.marker_layout import separate_markers
 from sim.gui.map.render import NOWHERE, Picture
 from sim.gui.screens.scene.war_records import Geography
-from sim.vocab.theatre import CHALLENGER
+from sim.rules.vocab.theatre import CHALLENGER
 
 SHORTEST_ROAD, CLEARANCE = 30.0, 17.0
 """The least length of a road from the border, and how far the line keeps from the centre of a town, in logical pixels."""

@@ -1,0 +1,92 @@
+"""Report a what-if's new ruler who changes no policy. The model knows a government by its regime and its relations alone."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
+from sim.authoring.checks.context import LintContext
+from sim.scenario.merging.assembly import as_mapping
+from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects.diplomacy import Leader
+from sim.scenario.models.schema import Scenario
+from sim.scenario.reader.document import KeyPath
+
+POLICIES = ("orientation", "regime", "neutral", "troops_at_home")
+"""The quantities of a state that stay as an effect leaves them, and change what its government does."""
+RELATIONS = ("affinity", "dependence")
+"""The quantities that do so only with `lasting: true`."""
+TURN = 0.4
+"""A turn that a remedy suggests. It is well beyond `course_tolerance`."""
+
+
+def rulers_without_policy(view: LintContext) -> None:
+    """Report each named ruler whom a what-if installs without a lasting change of the state's regime or relations."""
+    scenario, own = view.scenario, view.own.data if view.own is not None else {}
+    if "extends" not in own or "reference" in own or scenario.history != "living":
+        return
+    for path, state, day, regime in _own_rulers(scenario, own):
+        is_democracy = _regime_before(scenario, state, day) == "democracy"
+        if (regime is not None and (regime == "democracy") != is_democracy) or _changes_policy(own, state):
+            continue
+        message = f"a new ruler's name changes no policy, so {state} keeps its course{_successor(scenario, state, day)}"
+        other = "party" if is_democracy else "democracy"
+        hint = f"give the ruler `regime: {other}`"
+        if turn := _turn(scenario, state):
+            hint += f", or add the effect `{turn}` with either sign"
+        view.tell("ruler-without-policy", path, message, hint, at_key=True)
+
+
+def _own_rulers(scenario: Scenario, own: dict[str, Any]) -> Iterator[tuple[KeyPath, str, date, str | None]]:
+    """Yield the path, state, day and regime of each named ruler in the dated events that a file writes, beside the record's."""
+    for name, written in as_mapping(own.get("events")).items():
+        event = scenario.events.get(name)
+        if event is not None and event.at is not None and event.occurs != "conditioned" and "do" in as_mapping(written):
+            for index, body in enumerate(effect.body() for effect in event.do):
+                if isinstance(body, Leader) and body.name is not None and body.state in scenario.states:
+                    yield ("events", name, "do", index, "leader"), body.state, event.at, body.regime
+
+
+def _changes_policy(node: Any, state: str) -> bool:
+    """Return whether any effect below a node changes a policy or a relation of a state for good."""
+    for change in (as_mapping(as_mapping(node).get(key)) for key in ("shift", "set")):
+        is_lasting = change.get("lasting") is True
+        if any(change.get(key) == state for key in POLICIES) or (
+            is_lasting and any(state in change.get(key, ()) for key in RELATIONS)
+        ):
+            return True
+    children = node.values() if isinstance(node, dict) else node if isinstance(node, list) else ()
+    return any(_changes_policy(child, state) for child in children)
+
+
+def _successions(scenario: Scenario, state: str) -> list[tuple[date, Leader, bool]]:
+    """Return a state's dated leaders in order, each with whether the record brings that one."""
+    found = [
+        (event.at, body, event.occurs == "conditioned")
+        for event in scenario.events.values()
+        for body in bodies(event.do)
+        if event.at is not None and isinstance(body, Leader) and body.state == state
+    ]
+    return sorted(found, key=lambda one: one[0])
+
+
+def _regime_before(scenario: Scenario, state: str, day: date) -> str | None:
+    regimes = [body.regime for at, body, _ in _successions(scenario, state) if at < day and body.regime]
+    first = scenario.reference.regimes.get(state) if scenario.reference else None
+    return regimes[-1] if regimes else first or scenario.states[state].government.regime
+
+
+def _successor(scenario: Scenario, state: str, day: date) -> str:
+    """Return the clause about the next recorded leader, or "" if there is none."""
+    for at, body, is_recorded in _successions(scenario, state):
+        if day < at <= scenario.span.last and is_recorded and body.name:
+            return f", and {body.name.get('en') or next(iter(body.name.values()))} still follows on {at}"
+    return ""
+
+
+def _turn(scenario: Scenario, state: str) -> str:
+    """Return an effect that turns a state between the patrons, or "" if the scenario has none."""
+    if scenario.patrons is None:
+        return ""
+    if state in scenario.patrons:
+        return f"shift: {{affinity: [{', '.join(scenario.patrons)}], by: -{TURN}, lasting: true}}"
+    return f"shift: {{orientation: {state}, by: 1}}"

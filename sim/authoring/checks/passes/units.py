@@ -1,0 +1,95 @@
+"""Detect figures of the wrong size, such as GDP in billions or a unit that is larger than its army."""
+
+from sim.authoring.checks.context import LintContext
+from sim.authoring.checks.finding import LIKELY
+from sim.authoring.checks.passes.attacks import most_garrisoned
+from sim.scenario.models.battlefields import attacker_of
+from sim.scenario.models.common import Series
+from sim.scenario.models.effects.operands import MOST_TROOPS
+from sim.scenario.models.series import numbers_in
+from sim.scenario.reader.document import KeyPath
+
+FEWEST = 500.0
+"""Minimum plausible population. The smallest state, Vatican City, has about 800."""
+POOREST, RICHEST = 20.0, 1e6
+"""Plausible bounds of annual GDP per capita in USD, far outside the observed 100 to 250,000 (current prices; World Bank)."""
+MOST_SOLDIERS = 0.5
+"""Maximum plausible number of soldiers per inhabitant, far above any observed value."""
+SMALL_STATE = 1e5
+"""A population that is more often meant in persons than in thousands."""
+UNITS = {1e3: "thousands", 1e6: "millions", 1e9: "billions"}
+
+
+def figures_in_another_unit(view: LintContext) -> None:
+    """Report populations and GDPs that are plausible only in a larger unit."""
+    for name, state in view.scenario.states.items():
+        path: KeyPath = ("states", name)
+        (people_at, people), (gdp_at, gdp) = _first(state.population), _first(state.gdp)
+        soldiers = _first(state.active_military)[1]
+        unit = _unit_of_people(people, soldiers, gdp)
+        if unit is not None:
+            _tell(view, (*path, "population", *people_at), people, unit, "persons")
+            people *= unit
+        if people > 0 and 0 < gdp < POOREST * people:
+            unit = next((one for one in UNITS if POOREST * people <= gdp * one <= RICHEST * people), None)
+            if unit is not None:
+                _tell(view, (*path, "gdp", *gdp_at), gdp, unit, "USD")
+
+
+def absurd_strengths(view: LintContext) -> None:
+    """Report armies that their people could not raise, and troops that their army could not supply."""
+    scenario = view.scenario
+    people = {name: _largest(state.population) for name, state in scenario.states.items()}
+    armies = {name: _largest(state.active_military) for name, state in scenario.states.items()}
+
+    def compare(path: KeyPath, troops: float | None, most: float, source: str, commander: str = "") -> None:
+        if troops is not None and troops > most > 0 and troops > most + most_garrisoned(view, commander):
+            message = f"{troops:,.0f} is more than {source} ({most:,.0f})"
+            view.tell("absurd-strength", path, message, "write the number of persons, and check its zeros", confidence=LIKELY)
+
+    for name, state in scenario.states.items():
+        if _unit_of_people(_first(state.population)[1], _first(state.active_military)[1], _first(state.gdp)[1]) is None:
+            at = max(numbers_in(state.active_military), key=lambda number: number[1], default=((), 0.0))[0]
+            compare(("states", name, "active_military", *at), armies[name], people[name], "the whole population")
+    for name, unit in scenario.units.items():
+        compare(
+            ("units", name, "personnel"), unit.personnel, armies.get(unit.owner, 0.0), f"the army of {unit.owner}", unit.owner
+        )
+    for name, base in scenario.bases.items():
+        compare(
+            ("bases", name, "personnel"), base.personnel, armies.get(base.holder, 0.0), f"the army of {base.holder}", base.holder
+        )
+    for name, group in scenario.actors.items():
+        compare(("actors", name, "men"), group.men, MOST_TROOPS, "any army has had")
+    for name, event in scenario.events.items():
+        if (crisis := event.crisis) is not None:
+            home = attacker_of(scenario, crisis) or crisis.target
+            for key, troops, state in (("men", crisis.men, home), ("holders", crisis.holders, crisis.target)):
+                compare(("events", name, "crisis", key), troops, people.get(state, 0.0), f"the population of {state}", state)
+
+
+def _largest(series: Series) -> float:
+    """Return the largest number in a series."""
+    return max((number for _, number in numbers_in(series)), default=0.0)
+
+
+def _first(series: Series) -> tuple[KeyPath, float]:
+    """Return the relative path and the value of the first number in a series."""
+    return next(iter(numbers_in(series)), ((), 0.0))
+
+
+def _unit_of_people(people: float, soldiers: float, gdp: float) -> float | None:
+    """Return the unit in which a population was probably written, or None if it is plausible as it is."""
+    if people <= 0 or (people >= FEWEST and soldiers <= MOST_SOLDIERS * people and gdp <= RICHEST * people):
+        return None
+    if people < FEWEST:
+        return 1e6
+    if people >= SMALL_STATE and POOREST * people <= gdp <= RICHEST * people:  # the GDP bears it out, so the army is wrong
+        return None
+    return next((one for one in (1e3, 1e6) if soldiers <= MOST_SOLDIERS * people * one and gdp <= RICHEST * people * one), None)
+
+
+def _tell(view: LintContext, path: KeyPath, number: float, unit: float, needed: str) -> None:
+    """Report one figure, suggesting the intended number."""
+    message = f"{number:g} {needed} is far too little for a state: this looks like {UNITS[unit]}, and plain {needed} are needed"
+    view.tell("wrong-unit", path, message, f"write {number * unit:.15g}", confidence=LIKELY)

@@ -1,0 +1,60 @@
+"""End `batch`, `compare` and `merge`: write the page of the results, and print their answer."""
+
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, answer_lines
+from sim.cli.layout.wrapping import columns, wrap
+from sim.cli.output import TableOutput, page_width, print_notice, show_line
+from sim.experiments.batch.answers.parts import Answer
+from sim.experiments.batch.commands import compare_command
+from sim.experiments.batch.layout import STORIES_DATA
+from sim.experiments.batch.metadata_reader import read_json, read_run_metadata
+from sim.experiments.comparison.batch_answer import answer_of
+from sim.experiments.drivers.result_page import write_result_page
+
+Data = dict[str, Any]
+
+
+def write_page(folder: Path, summary: Data | None = None, source: str = "") -> Path | None:
+    """Write a result folder's page and return its path, or print a warning and return None. See `write_result_page`."""
+    return write_result_page(folder, print_notice, summary, source)
+
+
+def print_batch(folder: Path, summary: Data, page: Path | None, source: str = "") -> None:
+    """Print a batch's answer on one screen. For the arguments, see `write_page`."""
+    answer, card = answer_of(folder, summary), read_run_metadata(folder)
+    comparison = []
+    if answer.parent and source and card:
+        parts = ["For the causes:" if answer.changes else "For what it causes:", compare_command(answer.parent, source, card)]
+        comparison = parts if columns(" ".join(parts)) > WIDTH else [" ".join(parts)]  # a command is never broken
+    _print_answer(answer, comparison + _pointer(page))
+
+
+def print_comparison(out: Path, comparison: Data, explanation: Data, page: Path | None, **wanted: bool) -> None:
+    """Print one screen for each scenario but the baseline, and then the `wanted` fields of `Details`."""
+    from sim.experiments.comparison.answer import comparison_answers, summaries_of
+    from sim.experiments.comparison.terminal import Details, Text, comparison_details
+
+    answers, paper = comparison_answers(comparison, explanation, summaries_of(out, comparison)), TableOutput()
+    for answer in answers:
+        _print_answer(answer, _pointer(page) if answer is answers[-1] else [""])
+    for part in comparison_details(comparison, explanation, read_json(out / STORIES_DATA) or {}, Details(**wanted)):
+        if isinstance(part, Text):
+            paper.line(" " * part.indent + part.text, "bold" if part.is_heading else "", hanging=min(part.indent, 2))
+        else:
+            paper.blocks([part])
+
+
+def _pointer(page: Path | None) -> list[str]:
+    return [f"Charts and all tables: {page}"] if page else []
+
+
+def _print_answer(answer: Answer, footer: Sequence[str]) -> None:
+    paper, has_blocks = TableOutput(), (getattr(sys.stdout, "encoding", None) or "utf").lower().startswith("utf")
+    for line in answer_lines(answer, page_width(), HEIGHT - sum(len(wrap(text, WIDTH)[:2]) for text in footer)):
+        paper.line(line.text if has_blocks else line.text.translate(AS_ASCII), "bold" if line.is_bold else "")
+    for text in footer:
+        show_line(text)

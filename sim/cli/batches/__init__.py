@@ -1,1 +1,0 @@
-"""What the commands that run batches share."""

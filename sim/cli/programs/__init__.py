@@ -1,1 +1,0 @@
-"""Commands for programs that play the game."""

@@ -1,1 +1,0 @@
-"""Opening the window from the command line."""

@@ -1,0 +1,1 @@
+"""Replication archives: packing results with their scenarios, and verifying them."""

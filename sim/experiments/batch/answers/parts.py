@@ -1,0 +1,153 @@
+"""The parts of an answer. All texts are plain and final; the terminal, Markdown and the page only arrange and escape them."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
+
+from sim.experiments.formatting.numbers import percentage
+
+
+class Share(NamedTuple):
+    """A part of a bar. Its `tone` names a colour of the page."""
+
+    label: str
+    value: float
+    tone: str
+
+    def __str__(self) -> str:
+        return f"{self.label} {percentage(self.value)} %".lstrip()
+
+
+class Figure(NamedTuple):
+    """A large number with its caption. A step of a crisis also has the step's name and the share of its bar."""
+
+    number: str
+    caption: str
+    step: str = ""
+    share: float = 0.0
+
+
+class Member(NamedTuple):
+    """A state's part in a crisis: its ballots, its usual reason, how often it sends troops, and their median number."""
+
+    state: str
+    name: str
+    ballots: Sequence[Share]
+    reason: str
+    sends: float
+    troops: int
+
+
+class Crisis(NamedTuple):
+    """One crisis of a world. `happens` is empty if it nearly always does, and the shares are of the times that it does."""
+
+    year: str
+    day: str
+    """Its median date, by which crises are ordered."""
+    title: str
+    target: str
+    happens: str
+    appeal: str
+    vote: str
+    members: Sequence[Member]
+    help: Sequence[Share]
+    end: str
+    recorded: str
+    is_own: bool
+
+
+class End(NamedTuple):
+    """How the fighting ends in the runs with troops, or in those without."""
+
+    title: str
+    outcomes: Sequence[Share]
+    dead: str
+
+
+class Town(NamedTuple):
+    """A place on a front, with the shares of the wars in which it falls and is retaken, and its entry in the summary."""
+
+    name: str
+    falls: float
+    retaken: float
+    place: Mapping[str, Any]
+
+
+class Front(NamedTuple):
+    """How far the attacker gets in an added war: usually (`sentence`) and otherwise (`spread`). `map` is as in the summary."""
+
+    title: str
+    sentence: str
+    spread: str
+    towns: Sequence[Town]
+    map: Mapping[str, Any]
+
+
+class Side(NamedTuple):
+    """An outcome in one scenario of a comparison. `context` is everything that comes, if the outcome is one kind of help."""
+
+    level: str
+    share: float | None
+    context: Sequence[Share] = ()
+
+
+class Change(NamedTuple):
+    """An outcome before and after a change, with the difference and its interval in words."""
+
+    year: str
+    title: str
+    state: str
+    before: Side
+    after: Side
+    difference: str
+    cause: str
+
+
+class Example(NamedTuple):
+    """A run that is worth watching, and what happens in it."""
+
+    seed: int
+    text: str
+    is_grave: bool
+    """Whether `watch` shows the crisis even without knowing that an author has added it."""
+
+
+class Answer(NamedTuple):
+    """The answer to the question that a batch or a comparison asks.
+
+    Attributes:
+        question: What was run.
+        sentence: The answer in one sentence.
+        changed: What a variant changes, or the crisis that it adds.
+        figures: A few numbers. For an added crisis, these are its four steps.
+        figures_text: The figures as sentences, if they are no steps.
+        facts: Further sentences on the question.
+        crises: A world's main crises, gravest first.
+        members: The states in an added crisis, those that matter most first.
+        ends: How an added crisis ends.
+        changes: What differs in a comparison, gravest first.
+        measures: The author's own measures.
+        closing: Sentences on the last day, and caveats.
+        chance: What the figures owe to chance.
+        examples: Runs to watch.
+        parent: The scenario to compare with, if only a comparison can show what changes.
+        advance: How far the attacker gets in the war that `sentence` is about.
+        fronts: The fronts of the added wars.
+    """
+
+    question: str
+    sentence: str
+    changed: str = ""
+    figures: Sequence[Figure] = ()
+    figures_text: str = ""
+    facts: Sequence[str] = ()
+    crises: Sequence[Crisis] = ()
+    members: Sequence[Member] = ()
+    ends: Sequence[End] = ()
+    changes: Sequence[Change] = ()
+    measures: Sequence[str] = ()
+    closing: Sequence[str] = ()
+    chance: str = ""
+    examples: Sequence[Example] = ()
+    parent: str = ""
+    advance: str = ""
+    fronts: Sequence[Front] = ()

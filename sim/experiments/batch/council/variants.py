@@ -1,0 +1,59 @@
+"""What a variant changes, as far as a batch without its parent can tell, and what becomes of the states that it names."""
+
+from pathlib import Path
+from typing import Any
+
+import polars as pl
+
+from sim.experiments.batch.parquet import column_names, scan_table
+from sim.narration.event_labels import describe_change
+from sim.scenario.load import LoadedScenario
+from sim.scenario.merging.state_mentions import mentions_in
+from sim.scenario.merging.voting import AMENDMENT
+from sim.scenario.own_entries import written_paths
+
+Data = dict[str, Any]
+MOST_STATES = 2
+SETTINGS = {"states": "the data of states", "pairs": "relations", "organisations": "the alliance", "parameters": "parameters"}
+"""The sections that a variant may change without an event, in words."""
+
+
+def describe_variant(loaded: LoadedScenario) -> Data:
+    """Return a variant's `parent`, its `changes` in words, their `states`, and the days `since` and `until`; {} for a world."""
+    written, scenario = loaded.written, loaded.scenario
+    own = written.origins[()][0].data
+    if not written.variants or not (parents := own.get("extends")):
+        return {}
+    paths = written_paths(loaded, written.variants[0], ("events", *SETTINGS))
+    events = [name for name in scenario.events if ("events", name) in paths and name != AMENDMENT]
+    events.sort(key=lambda name: scenario.events[name].at or scenario.span.last)
+    changes = [describe_change(scenario, name) for name in events if name not in written.never]
+    changes += [f"without {path.partition('.')[2] or path}" for path in own.get("remove") or () if path.startswith("events.")]
+    changes += ["the voting rule"] * ("voting" in own)
+    changes += [words for section, words in SETTINGS.items() if any(path[0] == section for path in paths)]
+    effects = (written.value(("events", name, "do")) for name in events)
+    named = [mention.word for node in effects for mention in mentions_in(node, ("events", "", "do"))]
+    named += [state for state in scenario.states if ("states", state) in paths]
+    days = [day for name in events if (day := scenario.events[name].at)]
+    return {
+        "parent": parents if isinstance(parents, str) else parents[0],
+        "changes": changes,
+        "since": max(min(days, default=scenario.first_day), scenario.first_day).isoformat(),
+        "until": scenario.span.last.isoformat(),
+        "members": [*scenario.organisations[scenario.focus].members],
+        "states": [state for state in dict.fromkeys(named) if state in scenario.states][:MOST_STATES],
+    }
+
+
+def count_fortunes(folder: Path, variant: Data) -> dict[str, Data]:
+    """Return for each of a variant's states the runs in which it is a `member` at the end, and `attacked` after the change."""
+    runs, crises = (scan_table(folder / f"{name}.parquet").filter(~pl.col("faulted")) for name in ("runs", "crises"))
+    wars = crises.filter(pl.col("date") >= pl.lit(variant["since"]).str.to_date(), kind="aggression")
+    return {
+        state: {
+            "member": runs.select(pl.col(f"member_{state}").sum()).collect().item(),
+            "attacked": wars.filter(target=state).select(pl.col("seed").n_unique()).collect().item(),
+        }
+        for state in variant["states"]
+        if f"member_{state}" in column_names(folder / "runs.parquet")
+    }

@@ -1,0 +1,175 @@
+"""A local worker: one thread's private world state and result buffers.
+
+Each run starts by copying the initial state into the worker's buffer, so no run can affect the next. Threads share only read-only
+data.
+"""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.experiments.batch.agent_runs import CollectedRun, check_reproducible
+from sim.rules.engine.batch_loop import simulate_runs
+from sim.rules.engine.harvest import PER_CRISIS, PER_RULING, Harvest, crises_through, harvest, with_room
+from sim.rules.world.uncertainty import PARAMETERS, draw_of, with_sampled_parameters
+from sim.scenario.build import Start
+from sim.scenario.portable_start import Opening
+from sim.utils.user_code import AgentError
+
+MEMORY = 20_000_000
+"""The limit in bytes of a worker's result buffers: about 400 runs of the real timeline, or under a second of work."""
+FIRST_GUESS = 32
+"""The initial capacity for rulings, and for crises, per run."""
+SPARE = 64
+"""Extra capacity for rulings, and for crises, beyond the expected number."""
+
+
+class RunResults(NamedTuple):
+    """The raw results of some runs: a trimmed `sim.rules.engine.harvest.Harvest`. `kept` marks the filled deployment rows."""
+
+    runs: np.ndarray
+    years: np.ndarray
+    seats: np.ndarray
+    deployments: np.ndarray
+    senders: np.ndarray
+    kept: np.ndarray
+    rulings: np.ndarray
+    ruling_runs: np.ndarray
+    votes: np.ndarray
+    readings: np.ndarray
+    """One row per run: measures and objectives in the order of `sim.scenario.models.readings.readings_of`."""
+    focus: int
+    """The organisation in focus."""
+    deals: np.ndarray
+    """One row per run and deal; a row that is not used has the number 0."""
+    promises: np.ndarray
+    crises: np.ndarray
+    """One row per crisis, in the order of the runs, whose field `crises` counts them."""
+    motives: np.ndarray
+    requests: np.ndarray
+    captures: np.ndarray
+
+
+class LocalWorker:
+    """A worker that simulates runs sequentially in its own copy of the world state."""
+
+    def __init__(self, start: Start | Opening) -> None:
+        """Copy the initial state shared by all runs."""
+        self._initial, self._is_checked = start, False
+        self._start = start.space.buffer
+        self._space = start.space.fork()
+        self._given = start.setting
+        self._is_drawn = bool(int(start.space.world.now["uncertain"][0]) & PARAMETERS)
+        self._setting = with_sampled_parameters(start.setting, 0) if self._is_drawn else start.setting
+        self._rulings_a_run = self._crises_a_run = float(FIRST_GUESS)
+
+    def most_runs(self) -> int:
+        """Return the maximum number of runs whose results fit in `MEMORY`."""
+        one = harvest(self._space.world, 1, int(self._rulings_a_run), int(self._crises_a_run))
+        return max(1, MEMORY // sum(array.nbytes for array in (*one, self._room_for_readings(1))))
+
+    def live(self, seeds: np.ndarray, go_on: Callable[[int], bool] = lambda _finished: True) -> RunResults:
+        """Simulate one run per seed (`uint64`).
+
+        `go_on` is called after each run, sometimes twice, with the number of runs finished. When it returns False, the runs
+        finished so far are returned: the first ones of `seeds`.
+
+        Raises:
+            AgentError: An agent failed. Its `finished` holds the results of the earlier seeds, if there are any.
+        """
+        room = (int(len(seeds) * usual * 1.25) + SPARE for usual in (self._rulings_a_run, self._crises_a_run))
+        found = harvest(self._space.world, max(1, len(seeds)), *room)
+        readings = self._room_for_readings(len(seeds))
+        if self._initial.agents is not None:
+            return self._live_with_agents(seeds, go_on, found, readings)
+        done = filled = 0
+        wanted = True
+
+        def asked(finished: int) -> bool:
+            nonlocal wanted
+            wanted = go_on(finished)
+            return wanted
+
+        while done < len(seeds) and wanted:
+            end = self._same_weights(seeds, done)
+            done, filled = simulate_runs(
+                self._space, self._start, self._setting, seeds[:end], done, filled, found, readings, asked
+            )
+            if done < end and wanted:
+                found = _enlarged(found, done)
+        if done > 0:
+            self._rulings_a_run = max(1.0, filled / done)
+            self._crises_a_run = max(1.0, crises_through(found, done) / done)
+        return _lived(found, done, filled, readings, int(self._space.world.now["focus"][0]))
+
+    def _live_with_agents(
+        self, seeds: np.ndarray, go_on: Callable[[int], bool], found: Harvest, readings: np.ndarray
+    ) -> RunResults:
+        agents, focus, done, filled = self._initial.agents, int(self._space.world.now["focus"][0]), 0, 0
+        assert agents is not None
+        try:
+            for seed in seeds.tolist():
+                run = CollectedRun(self._initial, seed, found, done, filled)
+                run.complete(readings[done])
+                if agents.is_reproducible and not self._is_checked:
+                    check_reproducible(self._initial, seed, run.space.digest(), agents.label)
+                    self._is_checked = True
+                found, done, filled = run.into, done + 1, run.filled
+                if not go_on(done):
+                    break
+        except AgentError as error:
+            error.finished = _lived(found, done, filled, readings, focus) if done else None
+            raise
+        return _lived(found, done, filled, readings, focus)
+
+    def _same_weights(self, seeds: np.ndarray, first: int) -> int:
+        """Sample the parameters for `seeds[first]` if required, and return the end index of the runs that share them."""
+        if not self._is_drawn:
+            return len(seeds)
+        draw = draw_of(int(seeds[first]))
+        self._setting = with_sampled_parameters(self._given, int(seeds[first]), self._setting)
+        return next((place for place in range(first, len(seeds)) if draw_of(int(seeds[place])) != draw), len(seeds))
+
+    def _room_for_readings(self, runs: int) -> np.ndarray:
+        """Allocate the readings array with one row per run, and at least one."""
+        return np.zeros((max(1, runs), self._setting.asked.shape[0]))
+
+
+def _enlarged(found: Harvest, number: int) -> Harvest:
+    """Return the result buffers with more of the rows that the run `number` lacked."""
+    needed = crises_through(found, number + 1)
+    if needed > len(found.crises):
+        return with_room(found, PER_CRISIS, needed)
+    return with_room(found, PER_RULING, len(found.rulings) + 1)
+
+
+def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: int) -> RunResults:
+    """Trim the result buffers to their filled rows."""
+    numbers = np.arange(found.deployments.shape[1])
+    kept = numbers[np.newaxis, :] < found.runs["deployments"][:runs, np.newaxis]
+    return RunResults(
+        found.runs[:runs],
+        found.years[:runs],
+        found.seats[:runs],
+        found.deployments[:runs],
+        found.senders[:runs],
+        kept,
+        found.rulings[:filled],
+        found.ruling_runs[:filled],
+        found.votes[:filled],
+        readings[:runs],
+        focus,
+        found.deals[:runs],
+        found.promises[:runs],
+        *(getattr(found, name)[: crises_through(found, runs)] for name in PER_CRISIS),
+    )
+
+
+def load_rules(start: Start) -> None:
+    """Load all compiled functions before threads need them, by simulating a run of zero days."""
+    space = start.space.fork()
+    space.world.now["last_day"] = space.world.now["day"] - 1
+    room = harvest(space.world, 1, 1, 1)
+    readings = np.zeros((1, start.setting.asked.shape[0]))
+    simulate_runs(space, space.buffer.copy(), start.setting, np.zeros(1, np.uint64), 0, 0, room, readings)

@@ -1,0 +1,278 @@
+"""Write and read `consequences.json`: the titles, the change, its consequences and assumptions, and a typical pair of runs."""
+
+from collections.abc import Callable, Iterator, Sequence
+from datetime import date
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+
+from sim.experiments.batch.agent_records import agent_options
+from sim.experiments.batch.answers.markdown import with_answers
+from sim.experiments.batch.crisis_outcomes import shared_titles
+from sim.experiments.batch.files import write_error_message
+from sim.experiments.batch.metadata_reader import read_json, read_run_metadata, read_summary
+from sim.experiments.batch.parquet import read_table
+from sim.experiments.batch.request import FORMAT, json_text, sampled_inputs
+from sim.experiments.batch.serialisation import as_data
+from sim.experiments.comparison.answer import comparison_answers, summaries_of
+from sim.experiments.comparison.assumptions import AssumptionCheck, Headline
+from sim.experiments.comparison.batches import ComparedBatches
+from sim.experiments.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
+from sim.experiments.comparison.changes import Change, english, scenario_changes
+from sim.experiments.comparison.differences import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
+from sim.experiments.comparison.findings import Findings, all_findings, chain_name, labels_of
+from sim.experiments.comparison.influences import TheChange
+from sim.experiments.comparison.milestones import MOVED, Key, MilestoneReader
+from sim.experiments.comparison.outcome_names import CRISES, NamedOutcome
+from sim.experiments.comparison.pair_search import CONDITION
+from sim.experiments.comparison.paths import search_pair
+from sim.experiments.comparison.stored_milestones import StoredMilestones
+from sim.experiments.comparison.summary import comparison_summary
+from sim.experiments.comparison.tracing import Question, about_expression, about_milestone, trace
+from sim.experiments.sweep.worker import PointSimulator
+from sim.rules.vocab.calendar import NEVER
+from sim.scenario.build import Start
+from sim.utils.atomic_files import write_atomically
+
+MOST_CONTROLS = 100
+"""The most pairs without a difference that are simulated again to test an assumed link."""
+Data = dict[str, Any]
+
+
+def explain_comparison(
+    out: Path,
+    comparison: Data,
+    batches: ComparedBatches,
+    seeds: Sequence[int],
+    progress: Callable[[int, int], object] = lambda _done, _total: None,
+) -> Data:
+    """Work out what was changed and what follows from it; write that into a comparison's folder, and at the head of its summary.
+
+    Args:
+        out: The folder of the comparison.
+        comparison: The contents of its `comparison.json`.
+        batches: Its batches. Without their initial states, only what their tables show is explained.
+        seeds: The seeds whose chronicles are compared.
+        progress: Receives the number of seeds done and their total.
+
+    Returns:
+        The contents of `consequences.json`.
+
+    Raises:
+        BatchError: A batch is damaged, or a file cannot be written.
+    """
+    explanation, (first, *others) = _described(batches), batches.folders
+    shared = shared_titles([*batches.scenarios.values()])
+    readers = {name: MilestoneReader(start, shared) for name, start in batches.scenarios.items()}
+    for event in shared.keys() & explanation["crises"].keys():
+        explanation["crises"][event]["target"] = ""  # its flag would stand for one side only
+    pairs: dict[str, list[Pair]] = {name: [] for name in others}
+    for done, seed in enumerate(seeds if batches.starts else (), start=1):
+        baseline = readers[first].milestones(seed)
+        for name in others:
+            if baseline is not None and (other := readers[name].milestones(seed)) is not None:
+                pairs[name].append(Pair(seed, baseline, other))
+        progress(done, len(seeds))
+    for other in comparison["others"]:
+        name, stored = other["scenario"], None
+        if all(one in readers and one not in batches.without_crises for one in (first, name)):
+            stored = StoredMilestones([batches.folders[first], batches.folders[name]], [readers[first], readers[name]])
+        if not pairs[name] and stored is None:
+            continue
+        options = _option_changes(*(read_run_metadata(batches.folders[one]) for one in (first, name)), with_overrides=False)
+        change, explained = TheChange([readers[first], readers[name]], options), explanation["others"][name]
+        explained |= _counted(pairs[name], stored, change)
+        if pairs[name]:
+            questions = _questions(Findings(comparison, explanation, other), batches, pairs[name], stored)
+            traces = trace(change, dict(questions))
+            explained["paths"] = {key: as_data(answer) for key, answer in traces.items()}
+            for entry in explained["chain"]:
+                entry["is_consequence"] = not entry["is_change"] and bool(traces[chain_name(entry["key"])].steps)
+            checked = _assumptions(Findings(comparison, explanation, other), batches, pairs[name], stored)
+            explanation["others"][name]["assumptions"] = [*checked]
+    answers = comparison_answers(comparison, explanation, summaries_of(out, comparison))
+    summary = with_answers(comparison_summary(comparison, all_findings(comparison, explanation)), answers)
+    for file, text in ((CONSEQUENCES_DATA, json_text(explanation)), (COMPARISON_TABLES, summary)):
+        try:
+            write_atomically(out / file, text.encode())
+        except OSError as error:
+            raise write_error_message(out / file, error) from None
+    return explanation
+
+
+def read_explanation(out: Path, names: Sequence[str]) -> Data:
+    """Return a comparison's explanation. Without a stored one, return what the batches in its folder show.
+
+    Raises:
+        BatchError: A file is damaged or has a newer format.
+    """
+    return read_json(out / CONSEQUENCES_DATA) or _described(ComparedBatches({name: out / name for name in names}, {}))
+
+
+def _described(batches: ComparedBatches) -> Data:
+    """Return the titles of the scenarios, outcomes and states, and each scenario's changes from the first."""
+    folders = batches.folders
+    first, *others = folders
+    summaries = {name: summary for name, folder in folders.items() if (summary := read_summary(folder)) is not None}
+    cards = {name: read_run_metadata(folder) for name, folder in folders.items()}
+    known = {name: start.scenario for name, start in batches.scenarios.items()}
+    described = {}
+    for name in others:
+        before, after = known.get(first), known.get(name)
+        changes = _option_changes(cards[first], cards[name], with_overrides=before is None or after is None)
+        described[name] = {"summary": "", "is_complete": False, "changes": as_data(changes)}
+        if before is not None and after is not None:
+            summary = english(after.summary) if after.summary != before.summary else ""
+            described[name] = {"summary": summary, "is_complete": True}
+            described[name]["changes"] = as_data([*scenario_changes(before, after), *changes])
+    return {"format": FORMAT, "first": first, **labels_of(summaries), "others": described}
+
+
+def _option_changes(first: Data | None, second: Data | None, with_overrides: bool) -> list[Change]:
+    """Return the differences between the options of two batches."""
+    if first is None or second is None:
+        return []
+    before, after = (
+        {
+            "--crises": card["crises"],
+            "--uncertain": ",".join(sampled_inputs(card)),
+            "--from": card.get("as_recorded_until"),
+            "--agents": ", ".join(agent_options(card)),
+            "--set": ", ".join(card["overrides"]) if with_overrides else "",
+        }
+        for card in (first, second)
+    )
+    different = (flag for flag in before if before[flag] != after[flag])
+    return [Change(f"Option {flag} from {before[flag] or 'none'} to {after[flag] or 'none'}", flag) for flag in different]
+
+
+def _counted(pairs: Sequence[Pair], stored: StoredMilestones | None, change: TheChange) -> Data:
+    """Return the milestones that clearly differ, the share of runs in which each recorded war moved, and a typical pair."""
+    moved: dict[str, np.ndarray] = {}
+    for tally in (one for one in tallies(pairs, stored) if one.key[0] == MOVED):
+        moved[tally.key[1]] = moved.get(tally.key[1], 0.0) + tally.counts.mean(axis=1)
+    chain, examined = consequences(pairs, stored)
+    pair = typical_pair(pairs, chain)
+    return {
+        "pairs": len(pairs),
+        "counted": len(pairs) if stored is None else len(stored.seeds),
+        "examined": examined,
+        "chain": [as_data(one) | {"is_change": one.event in change.events and one.category != MOVED} for one in chain],
+        "moved": {event: shares.tolist() for event, shares in sorted(moved.items())},
+        "typical": None if pair is None else {"seed": pair.seed, "lines": _lines(pair, chain, change)},
+    }
+
+
+def _lines(pair: Pair, chain: Sequence[Consequence], change: TheChange) -> list[Data]:
+    """Return the milestones that only one run of a pair has, in date order, each with the last step of its path."""
+    usual, search, lines = {one.key: one.value > 0 for one in chain}, search_pair(change, pair.seed), []
+    for milestone, in_second in sorted(unmatched(pair), key=lambda line: line[0].day):
+        if milestone.category == MOVED:  # the war itself has a line
+            continue
+        is_change, other = milestone.event in change.events, search.runs[not in_second]
+        path = search.path_to(milestone, int(in_second))
+        notes = [] if is_change else [path[-1] if path else "No path found"]
+        if milestone.event in other.events and other.start.scenario.events[milestone.event].once:
+            reasons = (note for note in notes if not note.startswith(CONDITION))  # it held on that other day
+            notes = [f"Moved: here on {date.fromordinal(other.events[milestone.event].day)}", *reasons]
+        lines.append(
+            {
+                "date": str(date.fromordinal(milestone.day)),
+                "text": milestone.text,
+                "in_second": in_second,
+                "is_change": is_change,
+                "in_chain": usual.get(milestone.key) == in_second,
+                "why": f"({'. '.join(notes)})" if notes else "",
+            }
+        )
+    return lines
+
+
+def _questions(
+    findings: Findings, batches: ComparedBatches, pairs: Sequence[Pair], stored: StoredMilestones | None
+) -> Iterator[tuple[str, Question]]:
+    """Yield what is to be traced, by name: each milestone that clearly differs, and each such outcome that is no total."""
+    signs = {outcome.name: np.sign(outcome.value) for entry, outcome in findings.chain() if not entry["is_change"]}
+    for tally in tallies(pairs, stored):
+        if sign := signs.get(chain_name(tally.key)):
+            seeds = tally.seeds[np.sign(tally.counts[1] - tally.counts[0]) == sign]
+            yield chain_name(tally.key), Question(seeds.tolist(), about_milestone(tally.key, int(sign > 0)))
+    for outcome in (one for one in findings.outcomes if one.is_clear and one.name in batches.outcomes):
+        named = batches.outcomes[outcome.name]
+        if (read := _reading(named, batches.starts[findings.name])) is not None:
+            seeds, changes, _ = _outcome_headline(batches, (findings.first, findings.name), named)
+            yield outcome.name, Question(seeds[changes * outcome.value > 0].tolist(), about_expression(*read))
+
+
+def _reading(outcome: NamedOutcome, start: Start) -> tuple[str, int] | None:
+    """Return an expression with the quantities behind an outcome, and the day on which it is read; None for a total."""
+    event, _, aspect = outcome.name.partition(".")
+    if outcome.kind == CRISES:
+        word = "fired" if not aspect else "granted" if aspect in ("upheld", "troops") else "outcome"
+        return (f"{word}({event})", NEVER) if start.names.knows("events", event) else None
+    if (measure := start.scenario.measures.get(outcome.name)) is not None:
+        day = measure.when.toordinal() if isinstance(measure.when, date) else NEVER if measure.when == "end" else None
+        return None if day is None else (measure.expression, day)
+    if outcome.name.startswith(MEMBER) and (focus := int(start.space.world.now["focus"][0])) >= 0:
+        return f"member({outcome.name.removeprefix(MEMBER)}, {start.names.organisations[focus]})", NEVER
+    return None
+
+
+def _assumptions(
+    findings: Findings, batches: ComparedBatches, pairs: Sequence[Pair], stored: StoredMilestones | None
+) -> Iterator[Data]:
+    """Yield each assumed link through which a clear answer or a main result passes."""
+    names = findings.first, findings.name
+    check = AssumptionCheck([batches.starts[name] for name in names], min(len(pairs), MOST_CONTROLS))
+    chain, simulated = {outcome.name: entry for entry, outcome in findings.chain()}, _SimulatedMilestones()
+    for outcome in (one for one in (*findings.asked, *findings.headlines()) if one.is_clear):
+        if outcome.name in chain:
+            tally = next(one for one in tallies(pairs, stored) if chain_name(one.key) == outcome.name)
+            headline, event = _milestone_headline(tally, simulated), chain[outcome.name]["event"]
+            option = event if event in batches.crisis_outcomes else None
+        else:
+            named = batches.outcomes.get(outcome.name)
+            if named is None:
+                continue
+            headline, option = _outcome_headline(batches, names, named), outcome.name
+        for dependence in check.dependences(headline):
+            yield {"name": outcome.name, "outcome": option, **as_data(dependence)}
+
+
+class _SimulatedMilestones:
+    """Simulates each run once, however many milestones are asked about."""
+
+    def __init__(self) -> None:
+        self._readers: dict[int, MilestoneReader] = {}
+        self._keys: dict[tuple[int, int], set[Key] | None] = {}
+
+    def occurrences(self, key: Key, start: Start, seeds: Sequence[int]) -> np.ndarray:
+        """Return 1 for each seed whose run has a milestone, 0 for the others, and NaN for a failed run."""
+        if id(start) not in self._readers:  # the reader keeps the scenario alive, so its id stays unique
+            self._readers[id(start)] = MilestoneReader(start)
+        for seed in (seed for seed in seeds if (id(start), seed) not in self._keys):
+            milestones = self._readers[id(start)].milestones(seed)
+            self._keys[id(start), seed] = None if milestones is None else {one.key for one in milestones}
+        return np.array([np.nan if (keys := self._keys[id(start), seed]) is None else key in keys for seed in seeds], float)
+
+
+def _milestone_headline(tally: Tally, simulated: _SimulatedMilestones) -> Headline:
+    """Return the difference in whether a milestone occurs."""
+    first, second = np.minimum(tally.counts, 1.0)
+    return Headline(tally.seeds, second - first, partial(simulated.occurrences, tally.key))
+
+
+def _outcome_headline(batches: ComparedBatches, names: tuple[str, str], outcome: NamedOutcome) -> Headline:
+    """Return the difference in an outcome, for the seeds that have it in both batches."""
+    seeds = read_table(batches.folders[names[0]] / "runs.parquet", ["seed"])["seed"].to_numpy()
+    changes = (batches.values(names[1], outcome) - batches.values(names[0], outcome)).to_numpy()
+    derived = [one for one in batches.crisis_outcomes.values() if one.column == outcome.column]
+
+    def measure(start: Start, chosen: Sequence[int]) -> np.ndarray:
+        runs = PointSimulator.of(start, None, derived).runs(np.array(chosen, np.uint64))
+        # No run has an ending that its scenario lacks.
+        return runs[outcome.column].to_numpy().astype(float) if outcome.column in runs.columns else np.zeros(len(chosen))
+
+    return Headline(seeds[np.isfinite(changes)], changes[np.isfinite(changes)], measure)

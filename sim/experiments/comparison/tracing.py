@@ -1,0 +1,80 @@
+"""Decide which clear differences are consequences: those with a path from the change in most of the pairs that differ."""
+
+import re
+from collections import Counter, defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
+
+from sim.experiments.comparison.causes import cause_in
+from sim.experiments.comparison.influences import TheChange
+from sim.experiments.comparison.milestones import Key
+from sim.experiments.comparison.pair_search import PairSearch, Path
+from sim.experiments.comparison.paths import expression_path, search_pair
+
+SAMPLE = 8
+"""How many of the pairs that differ are examined for each difference."""
+NUMBERS = re.compile(r"[-+]?[0-9][0-9.,e-]*")
+
+
+class Question(NamedTuple):
+    """A difference to be traced."""
+
+    seeds: Sequence[int]
+    """The pairs that differ in the direction of the mean difference."""
+    ask: Callable[[PairSearch], Path | None]
+
+
+class Trace(NamedTuple):
+    """The answer to a `Question`."""
+
+    steps: Path
+    """The commonest path, from the change to the immediate reason; empty unless most of the examined pairs have a path."""
+    seed: int | None
+    """The pair whose numbers the steps give."""
+    examined: int
+    found: int
+    """The pairs with any path."""
+    alike: int
+    """The pairs with these steps, apart from their numbers."""
+    cause: str = ""
+    """The nearest cause among the steps, in plain words."""
+
+
+def about_milestone(key: Key, side: int) -> Callable[[PairSearch], Path | None]:
+    """Return the question why the run on `side` has a milestone more often. Its first such occurrence must have a path."""
+
+    def ask(search: PairSearch) -> Path | None:
+        milestone = next((one for one, own in search.alone if one.key == key and own == side), None)
+        return None if milestone is None else search.path_to(milestone, side)
+
+    return ask
+
+
+def about_expression(expression: str, day: int) -> Callable[[PairSearch], Path | None]:
+    """Return the question why an expression has another value at the end of a day."""
+    return lambda search: expression_path(search, expression, min(day, search.runs[0].last_day))
+
+
+def trace(change: TheChange, questions: Mapping[str, Question]) -> dict[str, Trace]:
+    """Answer each question from a sample of its pairs. Each pair is simulated once."""
+    asked: dict[int, list[str]] = defaultdict(list)
+    for name, question in questions.items():
+        for seed in question.seeds[:SAMPLE]:
+            asked[seed].append(name)
+    paths: dict[str, dict[int, Path | None]] = {name: {} for name in questions}
+    for seed in sorted(asked):
+        search = search_pair(change, seed)
+        for name in asked[seed]:
+            paths[name][seed] = questions[name].ask(search)
+    return {name: commonest(own) for name, own in paths.items()}
+
+
+def commonest(paths: Mapping[int, Path | None]) -> Trace:
+    """Return the commonest of the paths of some seeds among those with the commonest last step."""
+    shapes = {seed: tuple(NUMBERS.sub("", step) for step in path) for seed, path in paths.items() if path}
+    if 2 * len(shapes) <= len(paths):
+        return Trace((), None, len(paths), len(shapes), 0)
+    whole, last = Counter(shapes.values()), Counter(shape[-1] for shape in shapes.values())
+    seed = max(shapes, key=lambda one: (last[shapes[one][-1]], whole[shapes[one]], -len(shapes[one])))
+    path = paths[seed] or ()
+    return Trace(tuple(map(str, path)), seed, len(paths), len(shapes), whole[shapes[seed]], cause_in(path))

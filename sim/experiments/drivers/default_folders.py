@@ -1,0 +1,68 @@
+"""Make room for a different request in the folder that a command uses when none is named.
+
+An author edits a scenario and runs the same command again. The finished results then move to a numbered subfolder of
+`earlier-results`. Where they must stay, the command meets them as it would in a named folder.
+"""
+
+from collections.abc import Mapping
+from pathlib import Path
+
+from sim.experiments.batch.files import write_error_message
+from sim.experiments.batch.folder import Folder
+from sim.experiments.batch.request import Request
+from sim.experiments.batch.result_folders.claims import reason_to_stay, set_aside_results
+from sim.experiments.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP, ResultKind, compared_batches
+from sim.experiments.drivers.display import Display
+from sim.experiments.sweep.runner import SweepPlan, holds_other_sweep
+from sim.utils.atomic_files import copy_atomically
+
+
+def make_room_for_batch(out: Path, request: Request, display: Display) -> None:
+    """Move the finished results of any other request out of the way. Raises BatchError if that fails."""
+    _make_room(out, BATCH, Folder(out, request).holds_other_request(), display)
+
+
+def make_room_for_comparison(out: Path, requests: Mapping[str, Request], display: Display) -> None:
+    """Do as `make_room_for_batch` for some batches by name. One that is unchanged, such as the baseline, keeps its runs."""
+    is_other = compared_batches(out) != [*requests] or any(
+        Folder(out / name, request).holds_other_request() for name, request in requests.items()
+    )
+    if (target := _make_room(out, COMPARISON, is_other, display)) is None:
+        return
+    for name, request in requests.items():
+        if Folder(target / name, request).finished() is not None:
+            try:
+                for entry in BATCH.names_in(target / name):
+                    (out / name).mkdir(exist_ok=True)
+                    copy_atomically(target / name / entry, out / name / entry)
+            except OSError as error:
+                raise write_error_message(out / name, error) from None
+
+
+def make_room_for_folders(out: Path, folders: Mapping[str, Path], display: Display) -> None:
+    """Do as `make_room_for_batch` for a comparison of finished batches, given by name."""
+    stored = (COMPARISON.read_marker(out) or {}).get("folders")
+    paths = stored.values() if isinstance(stored, dict) else compared_batches(out)
+    is_other = [(out / str(path)).resolve() for path in paths] != [folder.resolve() for folder in folders.values()]
+    _make_room(out, COMPARISON, is_other, display)
+
+
+def make_room_for_sweep(out: Path, plan: SweepPlan, display: Display) -> None:
+    """Do as `make_room_for_batch` for a sweep."""
+    _make_room(out, SWEEP, holds_other_sweep(out, plan), display)
+
+
+def _make_room(out: Path, kind: ResultKind, is_other: bool, display: Display) -> Path | None:
+    """Move the results in `out` if they are of another kind or `is_other`. Return their new folder, or None if they stay."""
+    held = [one for one in (BATCH, COMPARISON, SWEEP) if one.read_marker(out) is not None]
+    if not held or (held == [kind] and not is_other):
+        return None
+    try:
+        if reason := reason_to_stay(out, held):
+            display.warn(f"The earlier results in {out} were not moved aside, because {reason}.")
+            return None
+        target = set_aside_results(out, held)
+    except OSError as error:
+        raise write_error_message(Path(error.filename or out), error) from None
+    display.warn(f"The earlier results in {out} are now in {target}.")
+    return target

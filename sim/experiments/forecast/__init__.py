@@ -1,0 +1,1 @@
+"""Forecasts for the years after the historical record."""

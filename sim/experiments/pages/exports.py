@@ -1,0 +1,75 @@
+"""Name the files and columns of exported tables, and export Parquet tables as CSV."""
+
+import re
+from pathlib import Path
+
+import polars as pl
+
+from sim.experiments.batch.errors import BatchError
+from sim.experiments.batch.files import open_sink
+from sim.experiments.batch.parquet import column_names, scan_table
+from sim.experiments.formatting.tables import FORMULA, Block, spreadsheet_cell
+
+# File names follow the titles that these tables had when they were released.
+RELEASED_NAMES = {
+    "membership-by-year": "who-is-still-in",
+    "appeals-and-their-outcomes": "appeals-and-what-they-brought",
+    "run-statistics": "a-run-on-average",
+    "failed-runs": "faults",
+    "what-influences-the-outcomes-of": "what-moves-the-outcomes-of",
+    "does-the-difference-between-the-scenarios-hold": "does-the-difference-between-the-worlds-hold",
+    "results-by-organisation": "organisation-by-organisation",
+    "results-by-crisis": "crisis-by-crisis",
+    "results-by-conflict": "fight-by-fight",
+    "response-time-and-troop-numbers": "how-soon-and-how-many",
+    "membership": "who-was-a-member",
+}
+# Users' scripts read CSV columns by name. Keyed by a table's first headings, because others may be names of scenarios.
+RELEASED_HEADINGS = {
+    ("crisis", "state"): {"council": "asked of", "in the source": "on record"},
+    ("outcome", "range"): {"strongest influences": "moved most by"},
+    ("world", "outcome"): {"sign mostly reverses where": "has the other sign mostly where"},
+    ("organisation", "cases"): {"cases": "occasions"},
+    ("probability", "mean"): {"probability": "chances", "observed": "came", "forecasts": "chances given"},
+    ("crisis", "ended"): {"ongoing": "goes on"},
+}
+
+
+def file_name(block: Block) -> str:
+    """Return the stem of a table's file name."""
+    name = re.sub(r"[^a-z0-9]+", "-", block.title.lower()).strip("-")
+    for current, released in RELEASED_NAMES.items():
+        if name == current or (current.endswith("-of") and name.startswith(current)):
+            return released + name.removeprefix(current)
+    return name
+
+
+def with_released_headings(block: Block) -> Block:
+    """Return a table with the column headings that its CSV file had when it was released."""
+    released = next((names for first, names in RELEASED_HEADINGS.items() if tuple(block.head[:2]) == first), {})
+    return block._replace(head=tuple(released.get(heading, heading) for heading in block.head))
+
+
+def write_rows(folder: Path, target: Path) -> list[str]:
+    """Export a folder's Parquet tables as CSV files in `target` and return their names.
+
+    Dates are ISO (2022-01-06) and nulls are empty. Booleans are TRUE and FALSE, which R, spreadsheets and pandas all recognise;
+    they read `true` as text. In a comparison, file names start with the scenario.
+
+    Raises:
+        BatchError: The folder has no tables.
+    """
+    target.mkdir(parents=True, exist_ok=True)
+    written = []
+    for table in sorted([*folder.glob("[!.]*.parquet"), *folder.glob("*/[!.]*.parquet")]):
+        name = "-".join([*table.relative_to(folder).parts[:-1], f"{table.stem}.csv"])
+        headings = {column: spreadsheet_cell(column) for column in column_names(table)}
+        truths = pl.selectors.boolean().cast(pl.String).str.to_uppercase()
+        text = pl.col(pl.String)
+        texts = pl.when(text.str.contains(FORMULA)).then("'" + text).otherwise(text).name.keep()
+        with open_sink(target / name) as sink:
+            scan_table(table).with_columns(truths, texts).rename(headings).sink_csv(sink)
+        written.append(name)
+    if not written:
+        raise BatchError(f"{folder} holds no tables of results")
+    return written

@@ -1,0 +1,1 @@
+"""Parameter sweeps: their designs, their runs, and the influence of each factor."""

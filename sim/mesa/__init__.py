@@ -1,1 +1,0 @@
-"""The Mesa interface to the simulation. No other package imports Mesa."""

@@ -1,0 +1,101 @@
+"""Summarise crises of a finished run in a few lines: the appeal, the deciding vote with its reasons, troops and outcome."""
+
+import textwrap
+from collections.abc import Iterable, Iterator, Sequence
+
+import numpy as np
+
+from sim.narration.chronicle import Chronicler, Line
+from sim.narration.front_captures import CAPTURES
+from sim.narration.matters import Matter
+from sim.narration.motions import describe_motion
+from sim.narration.names import date_text, sentence_case
+from sim.narration.rulings import article_of, reasons, verdict_words
+from sim.narration.short_chronicle import OF_A_CRISIS
+from sim.rules.engine.run import Ruling
+from sim.rules.vocab import kinds
+from sim.scenario.models.name_index import Names
+from sim.scenario.start import Start
+
+WIDTH = 80
+INDENT = " " * len("2022-09-12  ")
+OF_OWN_HELP = (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_TROOPS_RETURNED, kinds.E_OWN_HELP_REFUSED)
+OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, *CAPTURES, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW)
+OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_GONE)
+
+
+class CrisisChronicler(Chronicler):
+    """A chronicler that keeps only the lines about the crises on which some rulings were made."""
+
+    def __init__(self, start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray) -> None:
+        """Find the crises of the `chosen` rulings, their scripted events and their forces among a run's `events`."""
+        super().__init__(start.scenario, start.names, start.names.language, seed, start.space.world)
+        rows = [one.ruling for one in chosen if one.ruling.crisis > 0]
+        self.serials = {int(row.crisis) for row in rows}
+        opened = events[(events["kind"] == kinds.E_CRISIS_OPENED) & np.isin(events["subject"], [*self.serials])]
+        self.openings = {(day, int(row.event)) for day in opened["day"].tolist() for row in rows}
+        votes = {(int(row.day), int(row.organisation), int(row.target)) for row in rows if row.instrument in kinds.TROOPS}
+        mobilised = events[events["kind"] == kinds.E_MOBILISED][["day", "organisation", "who", "subject"]].tolist()
+        self.sent = {force for day, organisation, host, force in mobilised if (day, organisation, host) in votes}
+
+    def lines(self, matters: Iterable[Matter]) -> Iterator[Line]:
+        """Yield the lines of the matters that belong to the crises."""
+        return super().lines(filter(self._belongs, matters))
+
+    def _belongs(self, matter: Matter) -> bool:
+        if matter.appeal is not None:
+            return matter.appeal.crisis in self.serials
+        kind, subject = int(matter.rows[0].kind), int(matter.rows[0].subject)
+        if kind == kinds.E_HAPPENED:
+            return (matter.day, subject) in self.openings
+        return subject in self.sent if kind in OF_A_FORCE else kind in OF_ITS_COURSE and subject in self.serials
+
+
+def summarise_crises(
+    start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray, rulings: Sequence[Ruling]
+) -> list[str]:
+    """Return the story of the crises that the `chosen` rulings are about, in lines of at most `WIDTH` columns.
+
+    Args:
+        start: The start of the run.
+        seed: Its seed, which decides invented names.
+        chosen: Some of its rulings. Those on no crisis get only their roll call.
+        events: All of its events.
+        rulings: All of its rulings.
+    """
+    chronicler, names = CrisisChronicler(start, seed, chosen, events), start.names.with_renames(events)
+    chronicle = [*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest()] if chronicler.serials else []
+    parts = [((line.day, 0), _dated(line.day, line.text)) for line in chronicle]
+    for one in deciding_votes(chosen):
+        day = int(one.ruling.day)
+        place = -1 if one.ruling.asked_on < day else 1  # before the troops of that day, but after the appeal
+        parts.append(((day, place), _roll_call(one, names.on(day))))
+    return [line for _, lines in sorted(parts, key=lambda part: part[0]) for line in lines]
+
+
+def deciding_votes(chosen: Iterable[Ruling]) -> list[Ruling]:
+    """Return each council's first vote in each crisis, which shows the positions, and every vote on other business."""
+    firsts: dict[tuple[int, int], Ruling] = {}
+    for one in chosen:
+        if (one.votes["choice"] != kinds.NO_CHOICE).any():
+            firsts.setdefault((int(one.ruling.crisis or one.ruling.serial), int(one.ruling.organisation)), one)
+    return [*firsts.values()]
+
+
+def _dated(day: int, text: str) -> list[str]:
+    return textwrap.wrap(text, WIDTH, initial_indent=f"{date_text(day)}  ", subsequent_indent=INDENT)
+
+
+def _roll_call(one: Ruling, names: Names) -> list[str]:
+    """Return the verdict with its article, and each member's vote with its reason."""
+    row, article = one.ruling, article_of(one, names)
+    verdict = verdict_words(kinds.VERDICTS[int(row.verdict)], bool(row.claim)).partition(":")[0]
+    heading = f"Vote on {describe_motion(row, names)}: {verdict}, {row.yes} to {row.no}"
+    lines = _dated(int(row.day), f"{heading} [{article}]" if article else heading)
+    votes = [(names.text("states", names.state(vote.state)), vote) for vote in reasons(one, names)]
+    widest = max(len(name) for name, _ in votes)
+    for name, vote in votes:
+        lead = f"  {name:<{widest}}  {vote.choice:<7}  "
+        lines += textwrap.wrap(sentence_case(vote.reason), WIDTH, initial_indent=lead, subsequent_indent=" " * len(lead))
+        lines += [] if vote.reason else [lead.rstrip()]
+    return lines

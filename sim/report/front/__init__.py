@@ -1,1 +1,0 @@
-"""The words for the events of a front."""

@@ -1,1 +1,0 @@
-"""What reports and screens say of wars that span several crises."""

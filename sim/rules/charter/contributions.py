@@ -1,0 +1,333 @@
+"""Raise troops for an adopted motion: size the force, request contingents and muster them."""
+
+from sim.rules.charter.agreement_rapid_reaction import charge_mobilisation, contributes, is_committed, task_of
+from sim.rules.charter.charter_12_decisions import is_bound
+from sim.rules.charter.treaty_06_use_of_force import is_off_member_land
+from sim.rules.compiler import rule
+from sim.rules.vocab import deeds, kinds
+from sim.rules.vocab.arithmetic import clamp, ratio
+from sim.rules.world.chronicle import log_event
+from sim.rules.world.crises.memory import note_deed
+from sim.rules.world.crises.rapid_force import standing_force
+from sim.rules.world.deals import add_favour
+from sim.rules.world.disputes import dispute_between
+from sim.rules.world.military.means import share_lacking
+from sim.rules.world.pools import crisis_slot, open_decision, open_deployment
+from sim.rules.world.queries import keeps_troops_home, strength
+from sim.rules.world.row_types import WorldRows
+from sim.rules.world.troops import troops_needed
+
+REFUSE, CONTRIBUTE = 1 << 0, 1 << 1
+ANSWER_YES, ANSWER_NO = 1, 2
+UNLIMITED = 1e9
+"""A troop count that stands for no limit."""
+
+
+@rule
+def planned_troops(setting, kind, intensity, instrument):
+    """Return the default force size in persons for an instrument and a crisis intensity."""
+    p = setting.parameters[0]
+    if instrument == kinds.PEACEKEEPERS:
+        return p.planned_peacekeepers * intensity
+    if instrument == kinds.COLLECTIVE_DEFENCE:
+        return p.planned_collective_defence * intensity
+    if kind == kinds.DISASTER or kind == kinds.TRAFFICKING:
+        return p.planned_rapid_reaction * p.planned_relief_share * intensity
+    return p.planned_rapid_reaction * intensity
+
+
+@rule
+def size_of_force(world, setting, crisis, instrument):
+    """Return the force size in persons for a crisis, derived from its theatre's locations and combatants if it has one."""
+    record = world.crises[crisis]
+    usual = planned_troops(setting, record.kind, record.intensity, instrument)
+    if record.theatre < 0:
+        return usual
+    needed = troops_needed(world, setting, record.theatre, instrument)
+    return min(needed, usual) if instrument == kinds.COLLECTIVE_DEFENCE else needed
+
+
+@rule
+def assigned(world, organisation, state, instrument):
+    """Return the personnel of the units that a state has assigned to an instrument today, as far as it can spare them."""
+    today, total, force = world.now[0].day, 0.0, standing_force(world, organisation, instrument)
+    for unit in range(world.units.shape[0]):
+        record = world.units[unit]
+        if record.owner == state and record.organisation == organisation and record.force == force:
+            if record.since <= today < record.until:
+                total += record.personnel
+    return total * (1.0 - share_lacking(world, state))
+
+
+@rule
+def assigned_by_all(world, setting, motion):
+    """Return the personnel assigned to a motion's instrument by all states asked for troops, or `UNLIMITED` if none."""
+    proposal, total = world.proposals[motion], 0.0
+    for state in range(world.states.shape[0]):
+        if is_asked_for_troops(world, setting, motion, state):
+            total += assigned(world, proposal.organisation, state, proposal.instrument)
+    return total if total > 0.0 else UNLIMITED
+
+
+@rule
+def deploy(world, setting, motion, crisis):
+    """Open the deployment for an adopted motion, send the required notifications, and ask each member for its share.
+
+    Clauses 4.1, 4.3, 4.9, 12.5, PK.1, PK.4, PK.5, RR.2.
+    """
+    proposal, record = world.proposals[motion], world.crises[crisis]
+    organisation, instrument = proposal.organisation, proposal.instrument
+    needed = size_of_force(world, setting, crisis, instrument)
+    most = UNLIMITED if instrument == kinds.COLLECTIVE_DEFENCE else assigned_by_all(world, setting, motion)
+    planned = min(needed, most) * proposal.burden
+    days = world.charters[organisation].mandate_days * proposal.burden
+    task = task_of(record.kind, instrument)
+    force = open_deployment(
+        world,
+        organisation,
+        instrument,
+        crisis=record.serial,
+        event=record.event,
+        host=record.target,
+        task=task,
+        planned=planned,
+        mandate_days=days,
+        occasion=proposal.occasion,
+    )
+    if force < 0:
+        return
+    if not is_off_member_land(world, organisation, crisis):
+        log_event(
+            world,
+            kinds.E_CASUS_FOEDERIS,
+            who=record.target,
+            whom=record.aggressor,
+            organisation=organisation,
+            subject=record.serial,
+            detail=instrument,
+            value=planned,
+        )
+    arbiter = world.charters[organisation].arbiter
+    if arbiter >= 0:
+        log_event(
+            world,
+            kinds.E_CASUS_FOEDERIS,
+            who=record.target,
+            whom=record.aggressor,
+            organisation=arbiter,
+            subject=record.serial,
+            detail=instrument,
+            value=planned,
+        )
+    if ask_for_troops(world, setting, motion, force) == 0:
+        cancel_deployment(world, force)
+
+
+@rule
+def is_unwelcome(world: WorldRows, motion: int, state: int) -> bool:
+    """Return True for the host's rival, whose troops it takes only against an invader, or from the leading power."""
+    proposal = world.proposals[motion]
+    if proposal.instrument == kinds.COLLECTIVE_DEFENCE or state == world.organisations[proposal.organisation].leading:
+        return False
+    dispute = dispute_between(world, state, proposal.target)
+    return dispute >= 0 and world.disputes[dispute].rivals == 1
+
+
+@rule
+def is_asked_for_troops(world, setting, motion, state):
+    """Return True if a member is bound by an adopted motion and contributes to its instrument. Clauses 4.3, 12.5, RR.2.
+
+    A state that has no army, or whose own law forbids deployment abroad, is not asked. Nor is the host's rival.
+    """
+    proposal = world.proposals[motion]
+    if keeps_troops_home(world, state):
+        return False
+    if state == proposal.target or not contributes(world, proposal.organisation, state, proposal.instrument):
+        return False
+    return is_bound(world, motion, state, proposal.verdict) and not is_unwelcome(world, motion, state)
+
+
+@rule
+def abstains_from(world, setting, motion, state):
+    """Return True for a member that could send troops but is not bound to, because it did not vote for the motion."""
+    proposal = world.proposals[motion]
+    could = contributes(world, proposal.organisation, state, proposal.instrument) and not keeps_troops_home(world, state)
+    return could and not is_bound(world, motion, state, proposal.verdict)
+
+
+@rule
+def ask_for_troops(world, setting, motion, force):
+    """Ask each eligible member for its share of the troops and return how many were asked. Clauses 4.3, PK.4, RR.2, RR.3.
+
+    Assigned units go first, in proportion, and what they cannot supply is shared by military strength. A member that would have
+    no share is asked for an ad hoc contingent, if the alliance provides for that. If the leading power opts out, its share is not
+    redistributed.
+    """
+    proposal = world.proposals[motion]
+    organisation, instrument = proposal.organisation, proposal.instrument
+    planned = world.deployments[force].planned
+    units, forces = 0.0, 0.0
+    for state in range(world.states.shape[0]):
+        if is_asked_for_troops(world, setting, motion, state):
+            units += assigned(world, organisation, state, instrument)
+            forces += strength(world, state)
+    leading = world.organisations[organisation].leading
+    if leading >= 0 and leading != proposal.target and abstains_from(world, setting, motion, leading):
+        units += assigned(world, organisation, leading, instrument)
+        forces += strength(world, leading)
+    standing = min(planned, units)
+    asked = 0
+    for state in range(world.states.shape[0]):
+        if is_asked_for_troops(world, setting, motion, state):
+            part = standing * ratio(assigned(world, organisation, state, instrument), units)
+            part += (planned - standing) * ratio(strength(world, state), forces)
+            if part <= 0.0:
+                part = planned * setting.parameters[0].ad_hoc_contingent
+            if part > 0.0:
+                committed = is_committed(world, organisation, state, instrument, world.votes[motion, state].choice)
+                ask_state(world, force, state, part, committed)
+                asked += 1
+    return asked
+
+
+@rule
+def ask_state(world, force, state, part, committed):
+    """Ask one member for troops by tomorrow; one whose units are committed may not refuse. Clauses PK.4, RR.2."""
+    deployment = world.deployments[force]
+    world.contingents[force, state].asked = part
+    legal = CONTRIBUTE if committed else REFUSE | CONTRIBUTE
+    question = open_decision(
+        world,
+        state,
+        kind=kinds.CONTRIBUTE,
+        subject=deployment.serial,
+        organisation=deployment.organisation,
+        deadline=world.now[0].day + 1,
+        legal=legal,
+    )
+    if question >= 0:
+        world.decisions[question].value = part
+        world.decisions[question].whom = deployment.host
+
+
+@rule
+def pay_aid(world, setting, motion):
+    """Transfer the pledged aid from each member that voted yes to the target. Clause 12.11."""
+    proposal = world.proposals[motion]
+    for state in range(world.states.shape[0]):
+        vote = world.votes[motion, state]
+        if vote.choice == kinds.YES and vote.pledge > 0.0 and state != proposal.target:
+            world.states[state].treasury = max(0.0, world.states[state].treasury - vote.pledge)
+            world.states[proposal.target].treasury += vote.pledge
+            add_favour(world, proposal.target, state, setting.parameters[0].aid_debt)
+
+
+@rule
+def take_contribution(world, force, state, contributes_now, troops, probability):
+    """Record a member's contingent or its refusal. Clause PK.4."""
+    deployment, contingent = world.deployments[force], world.contingents[force, state]
+    contingent.probability = probability
+    if contributes_now:
+        contingent.answer = ANSWER_YES
+        most = world.units[contingent.unit].personnel if contingent.unit >= 0 else world.states[state].active_military
+        contingent.troops = min(max(0.0, troops), min(most, world.states[state].active_military))
+    else:
+        contingent.answer = ANSWER_NO
+        contingent.troops = 0.0
+        crisis = crisis_slot(world, deployment.crisis)
+        if crisis >= 0:
+            note_deed(world, crisis, state, deeds.STOOD_ASIDE)
+        log_event(
+            world,
+            kinds.E_CONTRIBUTION_REFUSED,
+            who=state,
+            whom=deployment.host,
+            organisation=deployment.organisation,
+            subject=deployment.serial,
+            detail=deployment.instrument,
+            value=contingent.asked,
+        )
+
+
+@rule
+def awaits_contributions(world, serial):
+    """Return True if any member has yet to answer the troop request for a deployment."""
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and decision.kind == kinds.CONTRIBUTE and decision.subject == serial:
+            return True
+    return False
+
+
+@rule
+def cover_troop_shortfall(world, force, troops):
+    """Let a participating leading power cover the shortfall from its assigned units. Return the total troops.
+
+    Where the rapid reaction force only leads a collective defence, it also draws on its army. Otherwise the quotas of members
+    that stay at home would weaken a force that the leader alone was ready to send.
+    """
+    deployment = world.deployments[force]
+    leading = world.organisations[deployment.organisation].leading
+    if leading < 0 or world.states[leading].played == 1 or world.contingents[force, leading].troops <= 0.0:
+        return troops
+    contingent = world.contingents[force, leading]
+    units = assigned(world, deployment.organisation, leading, deployment.instrument)
+    is_led_by_units = units > 0.0 and deployment.instrument == kinds.COLLECTIVE_DEFENCE
+    left = (strength(world, leading) if is_led_by_units else units) - contingent.troops
+    more = clamp(deployment.planned - troops, 0.0, max(0.0, left))
+    contingent.troops += more
+    if contingent.unit >= 0 and contingent.troops > world.units[contingent.unit].personnel:
+        contingent.unit = -1
+    return troops + more
+
+
+@rule
+def muster(world, setting, force):
+    """Start moving the force once all members have answered, or cancel it if no troops were offered. Clause RR.4."""
+    deployment = world.deployments[force]
+    troops = 0.0
+    for state in range(world.states.shape[0]):
+        troops += world.contingents[force, state].troops
+    troops = cover_troop_shortfall(world, force, troops)
+    if troops <= 0.0:
+        cancel_deployment(world, force)
+        return
+    deployment.troops = troops
+    deployment.stage = kinds.MOVING
+    charge_mobilisation(world, setting, force)
+    log_rapid_force(world, force)
+
+
+@rule
+def log_rapid_force(world: WorldRows, force: int) -> None:
+    """Log the units of the rapid reaction force that lead a force for collective defence, if any do. Clause RR.1."""
+    deployment, troops = world.deployments[force], 0.0
+    organisation, instrument = deployment.organisation, deployment.instrument
+    if standing_force(world, organisation, instrument) != instrument:
+        for state in range(world.states.shape[0]):
+            troops += min(world.contingents[force, state].troops, assigned(world, organisation, state, instrument))
+    if troops > 0.0:
+        log_event(
+            world, kinds.E_RAPID_FORCE_FIRST, who=deployment.host, organisation=organisation, subject=deployment.serial,
+            value=troops,
+        )  # fmt: skip
+
+
+@rule
+def cancel_deployment(world, force):
+    """Cancel a deployment to which no member sent troops. The measure granted is downgraded to a statement."""
+    deployment = world.deployments[force]
+    deployment.stage = kinds.GONE
+    deployment.leaves = world.now[0].day
+    deployment.gone = world.now[0].day
+    log_event(
+        world,
+        kinds.E_GONE,
+        who=deployment.host,
+        organisation=deployment.organisation,
+        subject=deployment.serial,
+        detail=deployment.instrument,
+    )
+    crisis = crisis_slot(world, deployment.crisis)
+    if crisis >= 0 and world.crises[crisis].granted == deployment.instrument:
+        world.crises[crisis].granted = kinds.STATEMENT

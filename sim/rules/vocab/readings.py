@@ -1,0 +1,11 @@
+"""The ways to aggregate a reading, a number that a scenario records for each run. See `sim.rules.script.readings`."""
+
+AT_END, AT_DAY, MEAN, LOWEST, HIGHEST, FIRST, BY_DAY, ALWAYS = range(8)
+"""How a reading is taken (`setting.asked.way`)."""
+WAYS = ("at the end", "at a date", "mean", "lowest", "highest", "days until it first holds", "by a date", "always")
+TRUTHS = (FIRST, BY_DAY, ALWAYS)
+"""The ways that record whether, or when, a condition holds."""
+OVER_WEEKS = (MEAN, LOWEST, HIGHEST, *TRUTHS)
+"""The ways that are updated on Mondays."""
+NOT_YET = -1.0
+"""The result of `FIRST` if the condition never held."""

@@ -1,0 +1,71 @@
+"""When a government can work on its allies: at the visits of its calendar (`sim.rules.calendars`), or else from a small stock."""
+
+from sim.rules.compiler import rule
+from sim.rules.vocab import calendars, kinds
+from sim.rules.world.queries import is_member
+from sim.rules.world.row_types import SettingRows, WorldRows
+
+MOST_VISITS = 4
+"""The full stock. It is smaller than the number of vetoes in most councils. An assumption."""
+VISIT_DAYS = 90
+"""Days in which one visit returns. An assumption."""
+
+
+@rule
+def has_calendar(world: WorldRows, state: int) -> bool:
+    """Return True from the day on which a state's calendar opens until it closes."""
+    calendar = world.calendar[0]
+    return calendar.state == state and (calendar.stage == calendars.OPEN or calendar.stage == calendars.IN_CRISIS)
+
+
+@rule
+def is_announced(world: WorldRows, setting: SettingRows, serial: int) -> bool:
+    """Return True if the crisis with this serial is the one that a calendar has announced, and that calendar is still open."""
+    return world.calendar[0].stage == calendars.IN_CRISIS and serial == world.events[setting.calendar_plan[0].event].crisis
+
+
+@rule
+def is_chapter(world: WorldRows, setting: SettingRows, serial: int) -> bool:
+    """Return True if the crisis with this serial is that of the ally's appeal which a calendar has open."""
+    chapter = world.calendar[0].chapter
+    return chapter >= 0 and serial > 0 and serial == world.events[setting.appeal_definitions[chapter].event].crisis
+
+
+@rule
+def charge_office(world: WorldRows, state: int, points: float) -> None:
+    """Take points of office from a state, if it follows a calendar."""
+    if state >= 0 and has_calendar(world, state):
+        world.outcomes[state].office = max(0.0, world.outcomes[state].office - points)
+
+
+@rule
+def visits_left(world: WorldRows, state: int) -> int:
+    """Return a state's stock of visits. A state with a calendar has none but those that the calendar schedules."""
+    if has_calendar(world, state):
+        return 0
+    wait = max(0, world.dealings[state].visits_full_on - world.now[0].day)
+    return max(0, MOST_VISITS - (wait + VISIT_DAYS - 1) // VISIT_DAYS)
+
+
+@rule
+def use_visit(world: WorldRows, state: int) -> None:
+    """Take one visit from a state's stock."""
+    record = world.dealings[state]
+    record.visits_full_on = max(record.visits_full_on, world.now[0].day) + VISIT_DAYS
+
+
+@rule
+def needs_visit(world: WorldRows, state: int, kind: int, whom: int) -> bool:
+    """Return True if an initiative works on a vote: lobbying, or a reward or pressure on a state that is about to vote.
+
+    A calendar announces its vote on the first day, so all of its state's allies are about to vote.
+    """
+    if kind != kinds.PAY and kind != kinds.PRESS:
+        return kind == kinds.LOBBY
+    if has_calendar(world, state):
+        return is_member(world, world.now[0].focus, whom)
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and decision.kind == kinds.VOTE and decision.state == whom:
+            return True
+    return False

@@ -1,0 +1,64 @@
+"""Event logging and error reporting for compiled code. Both are stored in the world state, so saves include them."""
+
+from sim.rules.compiler import rarely_called, rule
+from sim.rules.vocab import kinds
+
+MARGIN = 96
+"""Free slots that the event buffer needs before a day starts; with fewer, the caller must drain it. A day writes fewer."""
+
+
+@rarely_called
+@rule
+def log_event(world, kind, who=-1, whom=-1, organisation=-1, subject=0, detail=0, value=0.0):
+    """Append an event to the chronicle. If the ring buffer is full, fail the run instead of overwriting an event."""
+    now = world.now[0]
+    size = world.chronicle.shape[0]
+    if now.chronicle_written - now.chronicle_drained >= size:
+        fail(world, kinds.CHRONICLE_OVERRUN)
+        return
+    event = world.chronicle[now.chronicle_written % size]
+    now.chronicle_written += 1
+    event.serial = now.chronicle_written
+    event.day = now.day
+    event.kind = kind
+    event.who = who
+    event.whom = whom
+    event.organisation = organisation
+    event.subject = subject
+    event.detail = detail
+    event.value = value
+
+
+@rule
+def fail(world, fault):
+    """Mark the run as failed. Only the first error is recorded."""
+    now = world.now[0]
+    if now.fault == kinds.NO_FAULT:
+        now.fault = fault
+        now.fault_day = now.day
+
+
+@rule
+def new_serial(world):
+    """Return a serial number that is unique within this run."""
+    now = world.now[0]
+    serial = now.next_serial
+    now.next_serial += 1
+    return serial
+
+
+@rule
+def schedule_wakeup(world, day):
+    """Ensure that the clock stops no later than `day`."""
+    now = world.now[0]
+    if day < now.wake:
+        now.wake = day
+
+
+@rule
+def must_drain(world):
+    """Return True if the caller must drain the ring buffers before another day can start."""
+    now = world.now[0]
+    room = world.chronicle.shape[0] - (now.chronicle_written - now.chronicle_drained)
+    rulings_room = world.rulings.shape[0] - (now.rulings_written - now.rulings_drained)
+    return room < MARGIN or rulings_room < world.proposals.shape[0]

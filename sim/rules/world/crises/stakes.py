@@ -1,0 +1,45 @@
+"""What a state has at stake in an ally: their dependence, a common border, and the word that it has given."""
+
+from sim.rules.compiler import rule
+from sim.rules.vocab.arithmetic import share
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.world.crises.expeditions import is_scripted_expedition
+from sim.rules.world.pools import crisis_slot
+from sim.rules.world.queries import is_member
+from sim.rules.world.row_types import SettingRows, WorldRows
+
+
+@rule
+def word_given(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
+    """Return what one member's word to another is worth, from 0 to 1: their organisation's credibility.
+
+    That counts once more for a newcomer, for whom nobody has stood up yet, and once more for a member that does not lead, which
+    feels bound only as far as it trusts the others to come.
+    """
+    if organisation < 0 or not is_member(world, organisation, state) or not is_member(world, organisation, ally):
+        return 0.0
+    now, group, joined = world.now[0], world.organisations[organisation], world.seats[organisation, ally].joined
+    years = float(now.day - joined) / DAYS_IN_YEAR
+    tenure = 1.0 if joined <= max(now.first_day, group.in_force) else share(years / setting.parameters[0].word_years)
+    word = group.credibility * (group.credibility + (1.0 - group.credibility) * tenure)
+    return word if group.leading == state else word * group.credibility
+
+
+@rule
+def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
+    """Return what a state has at stake in another, from 0 to 1. Any one of the three grounds can make it complete."""
+    tie = max(world.pairs[state, ally].dependence, world.pairs[ally, state].dependence)
+    border = setting.parameters[0].stake_of_border * setting.roads[state, ally].neighbours
+    return 1.0 - (1.0 - tie) * (1.0 - border) * (1.0 - word_given(world, setting, organisation, state, ally))
+
+
+@rule
+def stake_in_force(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
+    """Return a sender's stake in the host of a force. It is 0 for a scenario's own expedition, which may be the host's enemy."""
+    deployment = world.deployments[force]
+    if is_scripted_expedition(deployment):
+        return 0.0
+    organisation, crisis = deployment.organisation, crisis_slot(world, deployment.crisis)
+    if organisation < 0 and crisis >= 0:
+        organisation = world.crises[crisis].organisation
+    return stake_in(world, setting, organisation, state, deployment.host)

@@ -1,0 +1,123 @@
+"""Facts about troops, places, members and the charter that conditions and goals ask about."""
+
+from sim.rules.compiler import rule
+from sim.rules.vocab import deals, kinds, law
+from sim.rules.vocab import theatre as words
+from sim.rules.world.pools import crisis_slot
+from sim.rules.world.row_types import WorldRows
+
+TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
+"""The bits of the measures that send troops."""
+
+
+@rule
+def power_in(world: WorldRows, organisation: int, case: int) -> int:
+    """Return the index in `powers` that governs a case: its own entry, else the wider case's, else the default.
+
+    Cases abroad and cases against a government never fall back to another entry.
+    """
+    written = world.powers[organisation, case - 1].measures != 0
+    wider = law.WIDER_CASE[case]
+    if written or case >= law.ABROAD:
+        return case - 1
+    if wider > 0 and world.powers[organisation, wider - 1].measures != 0:
+        return wider - 1
+    return law.OTHERWISE - 1
+
+
+@rule
+def troops_allowed(world: WorldRows, organisation: int, case: int) -> bool:
+    """Return whether a charter allows a measure with troops in a case, given as an index of `law.CASES`."""
+    return world.powers[organisation, power_in(world, organisation, case + 1)].measures & TROOP_MEASURES != 0
+
+
+@rule
+def by_ballot(world: WorldRows, organisation: int, matter: int) -> bool:
+    """Return whether a majority decides a matter, so that a member can be outvoted."""
+    return kinds.SIMPLE_MAJORITY <= world.procedures[organisation, matter].rule <= kinds.WEIGHTED_MAJORITY
+
+
+@rule
+def troops_in(world: WorldRows, force: int, state: int, host: int) -> float:
+    """Return a state's contingent in a force if its first troops have reached `host`, else 0."""
+    deployment, contingent = world.deployments[force], world.contingents[force, state]
+    is_there = deployment.serial > 0 and deployment.host == host and deployment.stage != kinds.GONE
+    return contingent.troops if is_there and contingent.answer == 1 and contingent.arrives <= world.now[0].day else 0.0
+
+
+@rule
+def is_invading(world: WorldRows, force: int) -> bool:
+    """Return True for an expedition that fights the government of its host, or for the host's occupier."""
+    deployment = world.deployments[force]
+    if deployment.organisation >= 0:
+        return False
+    crisis = crisis_slot(world, deployment.crisis)
+    is_occupiers_war = crisis >= 0 and world.crises[crisis].target != deployment.host
+    return deployment.side == (words.HOLDER if is_occupiers_war else words.CHALLENGER)
+
+
+@rule
+def troops_sent(world: WorldRows, state: int, host: int) -> float:
+    """Return the troops that a state has in collective forces in a host state today. Those still on their way do not count."""
+    troops = 0.0
+    for force in range(world.now[0].deployments_used):
+        troops += troops_in(world, force, state, host)
+    return troops
+
+
+@rule
+def troops_hosted(world: WorldRows, host: int) -> float:
+    """Return the foreign troops of collective forces and friendly expeditions in a state today."""
+    troops = 0.0
+    for state in range(world.states.shape[0]):
+        for force in range(world.now[0].deployments_used):
+            guests = troops_in(world, force, state, host)
+            if guests > 0.0 and state != host and not is_invading(world, force):
+                troops += guests
+    return troops
+
+
+@rule
+def departures(world: WorldRows, organisation: int) -> int:
+    """Return how many states have left, been expelled, given notice or frozen their membership since the game began."""
+    count, began = 0, max(world.goal_clock[0].began, world.now[0].first_day + 1)
+    for state in range(world.states.shape[0]):
+        seat = world.seats[organisation, state]
+        is_out = seat.status == kinds.LEFT or seat.status == kinds.EXPELLED
+        if seat.since >= began and (is_out or seat.status == kinds.LEAVING or seat.status == kinds.FROZEN):
+            count += 1
+    return count
+
+
+@rule
+def interest_in(world: WorldRows, state: int, kind: int, subject: int) -> float:
+    """Return the logits that a government's interests give to one subject of a kind (`sim.rules.vocab.deals.TERMS`)."""
+    total = 0.0
+    for interest_slot in range(world.interests.shape[1]):
+        interest = world.interests[state, interest_slot]
+        if interest.kind == deals.NOTHING:
+            break
+        total += interest.weight if interest.kind == kind and interest.subject == subject else 0.0
+    return total
+
+
+@rule
+def is_same_place(world: WorldRows, location: int, theatre: int, index: int) -> bool:
+    """Return whether a location of a theatre is a named place: it has its id, or is the town at its coordinates."""
+    named, site = world.places[location], world.theatre_places[theatre, index]
+    if site.number != named.number and (site.longitude != named.longitude or site.latitude != named.latitude):
+        return False
+    is_town = named.is_town == 1 and words.CAPITAL <= site.kind <= words.TOWN
+    return site.number != 0 and (is_town or site.number == named.number)
+
+
+@rule
+def place_held(world: WorldRows, location: int) -> bool:
+    """Return False if a challenger holds or contests a named place today, during a fight or since its end."""
+    is_lost = world.places[location].lost == 1
+    for theatre in range(world.theatres.shape[0]):
+        if world.theatres[theatre].crisis > 0:
+            for index in range(words.PLACES):
+                if is_same_place(world, location, theatre, index):
+                    is_lost = world.theatre_places[theatre, index].status != words.HELD
+    return not is_lost

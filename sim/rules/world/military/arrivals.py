@@ -1,0 +1,124 @@
+"""A contingent arrives as a flow: a lead battalion first, its other ready troops at the rate of its lift, and the rest later."""
+
+import math
+
+from sim.rules.compiler import rarely_called, rule
+from sim.rules.vocab import kinds
+from sim.rules.vocab.arithmetic import ratio
+from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.chronicle import log_event
+from sim.rules.world.row_types import ContingentRow, FormationRow, WorldRows
+
+Flow = tuple[float, float, float, float, float]
+"""The fields `first`, `standby`, `rate`, `second_rate` and `second_lag` of a contingent."""
+
+
+@rule
+def flow_after(flow: ContingentRow | FormationRow, days: int) -> float:
+    """Return how many troops could have arrived some days after the first, if there were no end to them."""
+    if days < 0:
+        return 0.0
+    carried = flow.first + flow.rate * days + flow.second_rate * max(0, days - flow.second_lag)
+    return min(carried, max(flow.first, flow.standby) + (flow.rate + flow.second_rate) * max(0, days - flow.notice))
+
+
+@rule
+def days_to_bring(troops: float, flow: Flow, notice: int) -> int:
+    """Return the days after the first arrival until so many troops are there. This is the inverse of `flow_after`."""
+    first, standby, rate, second_rate, second_lag = flow
+    days = ratio(max(0.0, troops - first), rate)
+    if days > second_lag:
+        days = (troops - first + second_rate * second_lag) / (rate + second_rate)
+    if troops > max(first, standby):
+        days = max(days, notice + ratio(troops - max(first, standby), rate + second_rate))
+    return -math.floor(-days)
+
+
+@rule
+def troops_there(contingent: ContingentRow, day: int) -> float:
+    """Return the troops of a contingent that are in place on a day, as far as is known today."""
+    if contingent.answer != 1 or day < contingent.arrives:
+        return 0.0
+    return (
+        contingent.troops
+        if day >= contingent.complete
+        else min(contingent.troops, flow_after(contingent, day - contingent.arrives))
+    )
+
+
+@rule
+def force_there(world: WorldRows, force: int, day: int) -> float:
+    """Return the troops of a force that are in place on a day."""
+    total = 0.0
+    for state in range(world.states.shape[0]):
+        total += troops_there(world.contingents[force, state], day)
+    return total
+
+
+@rarely_called
+@rule
+def day_of_half_strength(world: WorldRows, force: int) -> int:
+    """Return the day on which half of the troops that have set out are in place; `NEVER` if none have."""
+    early, late, troops = NEVER, 0, 0.0
+    for state in range(world.states.shape[0]):
+        contingent = world.contingents[force, state]
+        if contingent.troops > 0.0 and contingent.arrives < NEVER:
+            early, late, troops = min(early, contingent.arrives), max(late, contingent.complete), troops + contingent.troops
+    while early < late:
+        middle = (early + late) // 2
+        early, late = (early, middle) if force_there(world, force, middle) >= 0.5 * troops else (middle + 1, late)
+    return early
+
+
+@rule
+def log_contingent(world: WorldRows, force: int, state: int, kind: int, troops: float) -> None:
+    """Log `E_ARRIVED` or `E_BROUGHT_HOME`. An expedition has kinds of its own, so that it never counts as an alliance's help."""
+    deployment = world.deployments[force]
+    if deployment.organisation < 0:
+        own = kinds.E_TROOPS_ARRIVED if kind == kinds.E_ARRIVED else kinds.E_TROOPS_RETURNED
+        log_event(world, own, who=state, whom=deployment.host, subject=deployment.crisis, value=troops)
+    else:
+        log_event(
+            world, kind, who=state, whom=deployment.host, organisation=deployment.organisation, subject=deployment.serial,
+            detail=deployment.instrument, value=troops,
+        )  # fmt: skip
+
+
+@rule
+def log_arrivals(world: WorldRows, force: int, state: int) -> None:
+    """Log the troops of a contingent that have arrived since they were last logged."""
+    contingent, today = world.contingents[force, state], world.now[0].day
+    coming = contingent.troops - troops_there(contingent, today)
+    deployment = world.deployments[force]
+    if contingent.unreported > coming and world.states[state].present == 1 and world.states[deployment.host].present == 1:
+        deployment.peak += contingent.unreported - coming if deployment.organisation >= 0 else 0.0
+        log_contingent(world, force, state, kinds.E_ARRIVED, contingent.unreported - coming)
+        contingent.unreported = coming
+
+
+@rule
+def log_half_strength(world: WorldRows, force: int) -> None:
+    """Log once, on or after that day, how many days after the decision half of a council's force was in place."""
+    deployment = world.deployments[force]
+    if deployment.organisation >= 0 and deployment.is_half_there == 0:
+        day = day_of_half_strength(world, force)
+        if day <= world.now[0].day:
+            deployment.is_half_there = 1
+            log_event(
+                world, kinds.E_HALF_STRENGTH, who=deployment.host, organisation=deployment.organisation,
+                subject=deployment.serial, value=float(day - deployment.decided),
+            )  # fmt: skip
+
+
+@rarely_called
+@rule
+def stop_flow(world: WorldRows, force: int, state: int) -> None:
+    """Keep at home the troops of a contingent that have not arrived yet."""
+    contingent, deployment, today = world.contingents[force, state], world.deployments[force], world.now[0].day
+    if contingent.troops <= 0.0 or contingent.complete < today or contingent.arrives == NEVER:
+        return
+    log_arrivals(world, force, state)
+    coming = contingent.troops - troops_there(contingent, today)
+    world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - coming)
+    contingent.troops, deployment.troops = contingent.troops - coming, max(0.0, deployment.troops - coming)
+    contingent.complete, contingent.unreported = max(today, contingent.arrives), 0.0

@@ -1,1 +1,0 @@
-"""Experiments: paired scenario comparisons, first divergences, parameter sweeps and their reports."""

@@ -1,0 +1,1 @@
+"""Translating text: messages, catalogues, grammar, and the letters that fonts can draw."""
