@@ -70,10 +70,10 @@ def as_markdown(text: str) -> str:
 
 def python_api() -> Iterator[str]:
     """Yield an index of the public names, the signature and docstring of each, and the other paths that releases offered."""
-    from sim._public import PUBLIC, RELEASED, names_of
+    from sim._public import PUBLIC, names_of
 
     yield table(("Import from", "Names"), ((f"[`{path}`](#{path.replace('.', '')})", quoted(names_of(path))) for path in PUBLIC))
-    homes: dict[str, list[tuple[Any, str]]] = {}
+    described: dict[str, list[Any]] = {}
     for path in PUBLIC:
         yield f"## {path}\n"
         if path == "sim.viz":  # importing it takes seconds, and the text would depend on the installed Mesa
@@ -81,19 +81,30 @@ def python_api() -> Iterator[str]:
             continue
         for name in names_of(path):
             value = getattr(importlib.import_module(path), name)
-            if not any(value is other for other, _ in homes.get(name, ())):
+            if not any(value is other for other in described.get(name, ())):
                 yield from describe(name, value)
-            homes.setdefault(name, []).append((value, path))
-    yield "## Other paths of earlier releases\n"
-    yield "These keep working, some with a [warning](deprecations.md). Prefer the short path where there is one.\n"
-    rows = []
+            described.setdefault(name, []).append(value)
+
+
+def released_paths() -> Iterator[str]:
+    """Yield the other paths and names that earlier releases offered, each with the path to use now."""
+    from sim._aliases import read_table
+    from sim._public import PUBLIC, RELEASED, names_of
+
+    short_paths = {name: path for path in reversed(PUBLIC) for name in names_of(path)}
+    aliases, rows = read_table(), []
     for path, names in sorted(RELEASED.items()):
         by_home: dict[str, list[str]] = {}
         for name in names.split():  # by name, because importing an old path would use up its one warning
-            has_short_path = name in homes and f"{path}.{name}" not in NAMESAKES
-            by_home.setdefault(f"`{homes[name][0][1]}`" if has_short_path else "", []).append(name)
-        rows += [(f"`{path}`", quoted(own) or "The module", home) for home, own in (by_home or {"": []}).items()]
-    yield table(("Path", "Names", "Short path"), rows)
+            home = aliases.current(path)
+            home = aliases.names.get(home, {}).get(name, "").rpartition(":")[0] or home
+            has_short_path = name in short_paths and f"{path}.{name}" not in NAMESAKES
+            by_home.setdefault(short_paths[name] if has_short_path else home, []).append(name)
+        for home, own in (by_home or {aliases.current(path): []}).items():
+            rows.append((f"`{path}`", quoted(own) or "The module", "" if home in (path, "sim._shims") else f"`{home}`"))
+    yield "## Python paths of earlier releases\n"
+    yield "These keep working. Those that have moved give a warning, which names the replacement.\n"
+    yield table(("Path", "Names", "Use"), rows)
 
 
 def quoted(names: Iterable[str]) -> str:
@@ -190,10 +201,11 @@ def diagnostics() -> Iterator[str]:
 
 
 def deprecations() -> Iterator[str]:
-    """Yield the deprecated keys and values of scenarios."""
+    """Yield the deprecated keys and values of scenarios, and the old paths of Python names."""
     from sim.authoring.reference import deprecated_keys_reference
 
     yield deprecated_keys_reference()
+    yield from released_paths()
 
 
 def result_files() -> Iterator[str]:

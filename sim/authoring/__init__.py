@@ -1,1 +1,1 @@
-"""Tools for scenario authors: new scenarios, the JSON Schema, the generated reference, packing, upgrading and table import."""
+"""Tools for scenario authors: checks, new scenarios, the JSON Schema, the reference, packing, upgrading and table import."""

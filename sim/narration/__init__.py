@@ -1,1 +1,1 @@
-"""Format simulation results as text: the chronicle, explanations of decisions, and summaries of charters."""
+"""What happened, in words: the chronicle, explanations of decisions, and summaries of charters."""

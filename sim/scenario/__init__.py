@@ -1,1 +1,1 @@
-"""Parse and validate scenario files, and build the initial world state and static data from them."""
+"""The scenario language: read, merge and validate YAML files, build the first day from them, and replay the historical record."""

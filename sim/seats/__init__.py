@@ -1,4 +1,4 @@
-"""Seats for programs: the game as PettingZoo and Gymnasium environments, as JSON lines and as an MCP server."""
+"""Programs as players: the game as PettingZoo and Gymnasium environments, JSON lines and an MCP server, and their benchmark."""
 
 from typing import TYPE_CHECKING
 

@@ -1,1 +1,1 @@
-"""Operating-system utilities: atomic writes, cache folders and the escaping of untrusted text."""
+"""Helpers that know nothing of the model: files, caches, processes, languages, country names, users' tables and intervals."""

@@ -6,6 +6,7 @@ import importlib.util
 import inspect
 import pickle
 import re
+import shutil
 import subprocess
 import sys
 import warnings
@@ -25,7 +26,7 @@ FROZEN = (1132, "dede87b959be394f")
 LAYOUT = "\n# The layout of 0.6.0\n"
 FOR_RELEASES = re.compile(
     r"tests/released/(?!test_)|tests/project/test_(aliases|deprecations)|sim/game/storage/frozen/|packaging/frozen_releases"
-    r"|sim/_public"
+    r"|sim/_public|docs/generate|docs/reference/deprecations"
 )
 """Code that was written for a released version, and uses old paths on purpose."""
 
@@ -252,19 +253,58 @@ def test_every_renamed_name_has_its_replacement(monkeypatch):
                 getattr(module, old)
 
 
+def test_the_modules_of_a_moved_package_import_once_and_replace_nothing():
+    """Importing an old path sets an attribute of its parent, which may be a current package with a module of that name."""
+    script = """
+import importlib, pathlib, sys, types
+from sim._aliases import read_table
+table = read_table()
+moved = [*table.modules]
+for old, new in table.packages.items():
+    folder = pathlib.Path(*new.split("."))
+    moved += [old, *(".".join([old, *file.relative_to(folder).with_suffix("").parts]) for file in folder.rglob("[!_]*.py"))]
+for old in moved:
+    if not old.endswith("__main__"):
+        importlib.import_module(old)
+modules = {module for name, module in sys.modules.items() if name.startswith("sim.") and hasattr(module, "__file__")}
+assert len({module.__file__ for module in modules}) == len(modules)
+for module in modules:
+    parent, _, name = module.__name__.rpartition(".")
+    found = vars(sys.modules[parent])[name]
+    assert found is module or not isinstance(found, types.ModuleType), module
+print(len(modules))
+"""
+    assert int(python("-W", "ignore", "-c", script).stdout.split()[-1]) > 900
+
+
+def test_python_m_runs_a_moved_package(tmp_path):
+    folder = shutil.copytree(ROOT / "scenarios" / "real-timeline", tmp_path / "copy")
+    assert "states.yaml: unchanged" in python("-m", "sim.history.coding", folder).stdout
+
+
+def test_the_short_paths_do_not_warn_and_a_star_import_of_the_agents_works():
+    python(
+        "-W", "error:sim.:DeprecationWarning", "-c", "import sim.agents, sim.benchmark, sim.game, sim.lab, sim.model, sim.seats"
+    )
+    python("-c", "from sim.agents import *; import sim.model; assert State is sim.model.State and 'member' in MEMBER_STATUSES")
+
+
 def test_no_module_has_taken_an_old_path():
-    paths = [ROOT.joinpath(*old.split(".")) for old in read_table().modules]
+    table = read_table()
+    paths = [ROOT.joinpath(*old.split(".")) for old in (*table.modules, *table.packages)]
     assert [path for path in paths if path.with_suffix(".py").exists() or (path / "__init__.py").exists()] == []
 
 
 def test_project_code_names_no_old_module_path():
-    """The warning filter does not reach subprocesses and lines that no test runs."""
-    old, used = read_table().modules, []
-    for path in (path for folder in ("sim", "tests", "packaging", "assets") for path in (ROOT / folder).rglob("*.py")):
+    """The warning filter does not reach subprocesses and lines that no test runs, nor pages and messages."""
+    table, used = read_table(), []
+    old = {*table.modules, *table.packages}
+    folders = ("sim", "tests", "packaging", "assets", "docs", "scenarios")
+    for path in (ROOT / "README.md", *(path for folder in folders for path in (ROOT / folder).rglob("*"))):
         relative = path.relative_to(ROOT).as_posix()
-        if not FOR_RELEASES.match(relative):
-            for name in re.findall(r"(?<![\w.])sim(?:\.\w+)+", path.read_text(encoding="utf-8")):
-                parts = name.split(".")
+        if path.suffix in (".py", ".md", ".yaml", ".po", ".spec", ".sh") and not FOR_RELEASES.match(relative):
+            for name in re.findall(r"(?<![\w.])sim(?:[./]\w+)+", path.read_text(encoding="utf-8", errors="replace")):
+                parts = re.split(r"[./]", name)
                 if any(".".join(parts[:end]) in old for end in range(2, len(parts) + 1)):
                     used.append(f"{relative}: {name}")
     assert used == []

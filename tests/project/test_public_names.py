@@ -55,11 +55,11 @@ def test_a_short_path_exports_exactly_its_listed_names(path):
 def test_every_released_path_works_and_agrees_with_its_short_path():
     """Runs in its own process, because an imported old path would no longer fail in other tests."""
     lines = [f"from {path} import {', '.join(names.split())}" if names else f"import {path}" for path, names in RELEASED.items()]
-    reference = (ROOT / "docs/reference/python-api.md").read_text(encoding="utf-8")
+    reference = (ROOT / "docs/reference/deprecations.md").read_text(encoding="utf-8")
     rows = re.findall(r"^\| `(sim\S+)` \| (.*) \| `(sim\S+)` \|$", reference, re.MULTILINE)
     assert len(rows) > 10
     for path, names, short in rows:
-        for name in re.findall(r"\w+", names):
+        for name in re.findall(r"`(\w+)`", names):
             lines += [f"from {path} import {name} as old; from {short} import {name}; assert old is {name}, '{path}.{name}'"]
     done = subprocess.run([sys.executable, "-c", "\n".join(lines)], cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr

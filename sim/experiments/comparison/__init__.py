@@ -1,1 +1,1 @@
-"""Explain a comparison to a reader: what was changed, what that changes, and through which events."""
+"""Compare scenarios run by run, and explain the result: what was changed, what that changes, and through which events."""

@@ -1,1 +1,1 @@
-"""The parts of the HTML report: the answer in pictures, and the folded tables below it."""
+"""The pages that `article4 report` writes: the answer in pictures, the folded tables below it, and their exports."""

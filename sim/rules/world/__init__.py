@@ -1,1 +1,1 @@
-"""The world state as one byte buffer: its layout, random numbers and event log, and how it is copied, saved and hashed."""
+"""The world state as one byte buffer: its tables, parameters, random numbers and event log, and the rules that packages share."""
