@@ -22,6 +22,7 @@ from typing import Any
 
 import polars as pl
 
+from sim.agents.model import AllianceModel, OrderRefused
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.drivers import batches, partitions, replication
 from sim.experiments.drivers.agents import Agents, with_agents
@@ -37,7 +38,6 @@ from sim.experiments.drivers.sweeps import SweepRequest, plan_sweep, run_sweep
 from sim.experiments.forecast import runner as forecasts
 from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of
 from sim.experiments.hindcast.runner import Hindcast
-from sim.model import AgentError, AllianceModel, OrderRefused
 from sim.narration.events import event_from_row
 from sim.narration.motions import motion_descriptions
 from sim.narration.narrator import Narrator
@@ -49,6 +49,7 @@ from sim.scenario.record.late_start import build_at_start
 from sim.scenario.record.recorded_decisions import RecordError
 from sim.utils.input_files import protecting_inputs
 from sim.utils.input_warnings import InputWarning
+from sim.utils.user_code import AgentError
 
 World = str | os.PathLike[str]
 """A scenario id, or the path of a scenario folder or file."""

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+# Mesa's import searches all loaded modules once for each frame of the stack, so it is cheapest when it comes first.
+import sim.agents.compat  # noqa: F401
 from sim.agents.decisions import Decision
 from sim.agents.model import (
     AllianceModel,
