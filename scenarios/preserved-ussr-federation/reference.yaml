@@ -50,6 +50,19 @@ reference:
     "azerbaijan-gone": {shifts: -0.15}
     "ukraine-gone": {shifts: -0.15}
     "eastern-pipeline": {shifts: -0.2}
+  script:
+    ["suusamyr_1992", "nura_2008", "garrison-war-lost", "presidencies-merge", "marshals-govern", "union-ends", "union-term-ends",
+     "russian-term-ends", "russia-alone", "marshals-retire", "northern-rising", "tashkent-treaty", "karabakh-war", "valley-rises",
+     "exiles-attack", "tajik-war", "kabul-falls", "mountain-raid", "panj-crossing", "opium-route", "terror_alone",
+     "terror_in_spite", "separate-ways-BLR", "separate-ways-KAZ", "separate-ways-KGZ", "separate-ways-TJK", "separate-ways-UZB",
+     "separate-ways-AZE", "separate-ways-ARM", "garrison-war", "crimean-rising", "fergana-rising", "karabakh_again",
+     "chechen-war", "belarus-rising", "belarus-breaks-free", "kazakhstan-rising", "kazakhstan-breaks-free", "kyrgyzstan-rising",
+     "kyrgyzstan-breaks-free", "tajikistan-rising", "tajikistan-breaks-free", "uzbekistan-rising", "uzbekistan-breaks-free",
+     "turkmenistan-rising", "turkmenistan-breaks-free", "azerbaijan-rising", "azerbaijan-breaks-free", "ukraine-rising",
+     "ukraine-breaks-free", "belarus-secession", "belarus-walks-out", "kazakhstan-secession", "kazakhstan-walks-out",
+     "kyrgyzstan-secession", "kyrgyzstan-walks-out", "tajikistan-secession", "tajikistan-walks-out", "uzbekistan-secession",
+     "uzbekistan-walks-out", "turkmenistan-secession", "turkmenistan-walks-out", "azerbaijan-secession", "azerbaijan-walks-out",
+     "ukraine-secession", "ukraine-walks-out", "ultimatum-expires-AZE", "ultimatum-expires-TKM", "ultimatum-expires-UZB"]
   balances:
     "panj-crossing": {defenders: 3319, attackers: 13461}
   events: {}
@@ -739,9 +752,9 @@ reference:
        0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02]
   rising:
     "RUS":
-      [0.0753, 0.0951, 0.133, 0.143, 0.152, 0.141, 0.154, 0.142, 0.14, 0.131, 0.124, 0.126, 0.116, 0.0791, 0.0806, 0.0672, 0.06,
-       0.0543, 0.052, 0.0533, 0.0523, 0.0561, 0.0551, 0.0498, 0.0478, 0.0456, 0.0462, 0.0459, 0.0452, 0.0486, 0.0436, 0.0412,
-       0.0371, 0.0511]
+      [0.0753, 0.0951, 0.148, 0.143, 0.276, 0.239, 0.243, 0.21, 0.203, 0.18, 0.163, 0.135, 0.13, 0.0981, 0.085, 0.0696, 0.0703,
+       0.0626, 0.0563, 0.0684, 0.0664, 0.0683, 0.0656, 0.0593, 0.0565, 0.0538, 0.0539, 0.0532, 0.0522, 0.0552, 0.05, 0.0429,
+       0.0407, 0.0599]
     "ARM":
       [0.0546, 0.104, 0.0981, 0.0719, 0.0597, 0.0585, 0.0613, 0.0573, 0.061, 0.0604, 0.0778, 0.0826, 0.0736, 0.0456, 0.0412,
        0.0382, 0.0363, 0.0351, 0.0341, 0.0356, 0.0528, 0.0442, 0.0438, 0.04, 0.0393, 0.0343, 0.0372, 0.0342, 0.0316, 0.0263,
@@ -759,9 +772,9 @@ reference:
        0.0748, 0.0839, 0.0922, 0.0929, 0.0975, 0.105, 0.126, 0.116, 0.12, 0.12, 0.121, 0.109, 0.119, 0.115, 0.108, 0.121, 0.11,
        0.0999]
     "TJK":
-      [0.0343, 0.0365, 0.049, 0.0469, 0.0431, 0.0435, 0.0549, 0.0583, 0.0628, 0.0657, 0.0869, 0.0891, 0.088, 0.051, 0.0455,
-       0.0432, 0.0445, 0.0414, 0.0392, 0.0366, 0.0368, 0.045, 0.0457, 0.0406, 0.0357, 0.0345, 0.0368, 0.047, 0.049, 0.0475,
-       0.0415, 0.0412, 0.0344, 0.0362]
+      [0.0343, 0.0365, 0.049, 0.0469, 0.0431, 0.0435, 0.0564, 0.0613, 0.0913, 0.227, 0.264, 0.226, 0.2, 0.111, 0.0914, 0.0798,
+       0.0789, 0.0712, 0.0671, 0.0607, 0.0561, 0.0613, 0.0574, 0.054, 0.0516, 0.0499, 0.0519, 0.0544, 0.0555, 0.0507, 0.048,
+       0.0493, 0.045, 0.0469]
     "UZB":
       [0.0348, 0.044, 0.0457, 0.0486, 0.0456, 0.044, 0.0428, 0.0566, 0.0692, 0.061, 0.0578, 0.0553, 0.0574, 0.0348, 0.0314,
        0.0291, 0.0268, 0.027, 0.0274, 0.0313, 0.0323, 0.0349, 0.0337, 0.0347, 0.0363, 0.035, 0.037, 0.0422, 0.0449, 0.0413,

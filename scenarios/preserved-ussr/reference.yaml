@@ -50,6 +50,19 @@ reference:
     "azerbaijan-gone": {shifts: -0.15}
     "ukraine-gone": {shifts: -0.15}
     "eastern-pipeline": {shifts: -0.2}
+  script:
+    ["suusamyr_1992", "nura_2008", "garrison-war-lost", "presidencies-merge", "marshals-govern", "union-ends", "union-term-ends",
+     "russian-term-ends", "russia-alone", "marshals-retire", "northern-rising", "tashkent-treaty", "karabakh-war", "valley-rises",
+     "exiles-attack", "tajik-war", "kabul-falls", "mountain-raid", "panj-crossing", "opium-route", "terror_alone",
+     "terror_in_spite", "separate-ways-BLR", "separate-ways-KAZ", "separate-ways-KGZ", "separate-ways-TJK", "separate-ways-UZB",
+     "separate-ways-AZE", "separate-ways-ARM", "garrison-war", "crimean-rising", "fergana-rising", "karabakh_again",
+     "chechen-war", "belarus-rising", "belarus-breaks-free", "kazakhstan-rising", "kazakhstan-breaks-free", "kyrgyzstan-rising",
+     "kyrgyzstan-breaks-free", "tajikistan-rising", "tajikistan-breaks-free", "uzbekistan-rising", "uzbekistan-breaks-free",
+     "turkmenistan-rising", "turkmenistan-breaks-free", "azerbaijan-rising", "azerbaijan-breaks-free", "ukraine-rising",
+     "ukraine-breaks-free", "belarus-secession", "belarus-walks-out", "kazakhstan-secession", "kazakhstan-walks-out",
+     "kyrgyzstan-secession", "kyrgyzstan-walks-out", "tajikistan-secession", "tajikistan-walks-out", "uzbekistan-secession",
+     "uzbekistan-walks-out", "turkmenistan-secession", "turkmenistan-walks-out", "azerbaijan-secession", "azerbaijan-walks-out",
+     "ukraine-secession", "ukraine-walks-out", "ultimatum-expires-AZE", "ultimatum-expires-TKM", "ultimatum-expires-UZB"]
   balances:
     "panj-crossing": {defenders: 3524, attackers: 14257}
   events: {}
@@ -737,8 +750,8 @@ reference:
        0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02, 0.02]
   rising:
     "RUS":
-      [0.0538, 0.109, 0.153, 0.134, 0.14, 0.139, 0.142, 0.144, 0.13, 0.12, 0.117, 0.11, 0.115, 0.0762, 0.0661, 0.0555, 0.0516,
-       0.0515, 0.0485, 0.0517, 0.0462, 0.0524, 0.0519, 0.0475, 0.0445, 0.0411, 0.043, 0.0437, 0.0435, 0.0458, 0.0438, 0.0417,
+      [0.0538, 0.109, 0.163, 0.151, 0.14, 0.145, 0.161, 0.148, 0.133, 0.123, 0.118, 0.124, 0.124, 0.0865, 0.0747, 0.0656, 0.0624,
+       0.0608, 0.0516, 0.0548, 0.0495, 0.0555, 0.0545, 0.0482, 0.0457, 0.0465, 0.0446, 0.0441, 0.0442, 0.0517, 0.0438, 0.0417,
        0.0391, 0.0344]
     "ARM":
       [0.0546, 0.105, 0.103, 0.0741, 0.0615, 0.0622, 0.0613, 0.0609, 0.0613, 0.059, 0.0669, 0.0741, 0.0684, 0.0618, 0.0568,
@@ -757,9 +770,9 @@ reference:
        0.0731, 0.0831, 0.0917, 0.092, 0.101, 0.0978, 0.107, 0.107, 0.119, 0.118, 0.11, 0.106, 0.103, 0.101, 0.102, 0.124, 0.105,
        0.0997]
     "TJK":
-      [0.0343, 0.0684, 0.0751, 0.106, 0.121, 0.124, 0.133, 0.128, 0.132, 0.127, 0.12, 0.116, 0.115, 0.0701, 0.0625, 0.0575,
-       0.0539, 0.0512, 0.0549, 0.0579, 0.0572, 0.0584, 0.0564, 0.0555, 0.055, 0.0548, 0.0548, 0.0548, 0.055, 0.0552, 0.0553,
-       0.0555, 0.0523, 0.0559]
+      [0.0343, 0.249, 0.26, 0.318, 0.329, 0.322, 0.302, 0.269, 0.256, 0.244, 0.231, 0.213, 0.222, 0.127, 0.109, 0.0991, 0.0927,
+       0.0854, 0.0871, 0.0902, 0.0885, 0.0894, 0.0848, 0.0818, 0.0797, 0.0783, 0.0771, 0.0761, 0.0753, 0.0747, 0.074, 0.0736,
+       0.0687, 0.0717]
     "UZB":
       [0.0348, 0.044, 0.0457, 0.0586, 0.0587, 0.055, 0.0508, 0.0583, 0.0969, 0.0824, 0.084, 0.0819, 0.0789, 0.0489, 0.0455,
        0.0432, 0.0422, 0.0409, 0.0393, 0.04, 0.0433, 0.0493, 0.049, 0.0489, 0.0519, 0.0522, 0.0507, 0.0555, 0.055, 0.0535, 0.0567,

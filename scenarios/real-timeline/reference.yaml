@@ -114,6 +114,25 @@ reference:
     "taliban_recognised_2025": {shifts: 0.15}
     "washington_declaration_2025": {shifts: 0.55}
     "iran_strikes_2026": {shifts: -0.2}
+  script:
+    ["nakhchivan_1992", "gambar_1992", "karabakh_1992_94", "elchibey_1992", "tajik_civil_war", "rabbani_1992", "nabiyev_1992",
+     "rahmon_1992", "clinton_1993", "aliyev_1993", "ciller_1993", "tajik_border_1993", "hryb_1994", "abkhazia_1994",
+     "kuchma_1994", "lukashenko_1994", "chirac_1995", "yilmaz_1996", "erbakan_1996", "taliban_1996", "lucinschi_1997",
+     "blair_1997", "yilmaz_1997", "khatami_1997", "kocharian_1998", "gali_1998", "troika_1998", "schroeder_1998", "ecevit_1999",
+     "batken_1999", "putin_2000", "kostunica_2000", "bush_2001", "voronin_2001", "karzai_2001", "gul_2002", "erdogan_2003",
+     "hu_2003", "ilham_aliyev_2003", "rose_2003", "saakashvili_2004", "tadic_2004", "orange_2005", "tulip_2005",
+     "uzb_leaves_guam_2005", "ahmadinejad_2005", "channel_2005", "merkel_2005", "niyazov_2006", "sarkozy_2007", "brown_2007",
+     "sargsyan_2008", "medvedev_2008", "georgia_war_2008", "obama_2009", "geo_leaves_cis_2009", "filat_2009", "yanukovych_2010",
+     "kyrgyz_april_2010", "otunbayeva_2010", "cameron_2010", "kyrgyz_june_2010", "kyrgyz_police_2010", "rasht_2010",
+     "atambayev_2011", "putin_2012", "hollande_2012", "nikolic_2012", "xi_2013", "leanca_2013", "rouhani_2013",
+     "georgian_dream_2013", "maidan_2014", "crimea_2014", "poroshenko_2014", "donbas_2014", "ghani_2014", "kvirikashvili_2015",
+     "filip_2016", "may_2016", "mirziyoyev_2016", "dodon_2016", "trump_2017", "macron_2017", "vucic_2017", "syria_2017",
+     "jeenbekov_2017", "velvet_2018", "pashinyan_2018", "bakhtadze_2018", "erdogan_2018", "tokayev_2019", "zelensky_2019",
+     "johnson_2019", "gakharia_2019", "karabakh_2020", "japarov_2020", "sandu_2020", "biden_2021", "garibashvili_2021",
+     "kyrgyz_tajik_2021", "syunik_2021", "tajik_afghan_2021", "raisi_2021", "akhundzada_2021", "scholz_2021", "kazakhstan_2022",
+     "donbas_2022", "ukraine_2022", "turkmen_son_2022", "truss_2022", "armenia_sept_2022", "kyrgyz_tajik_sept_2022", "sunak_2022",
+     "wagner_2023", "karabakh_2023", "kobakhidze_2024", "raisi_dies_2024", "starmer_2024", "pezeshkian_2024", "kursk_2024",
+     "trump_2025", "merz_2025", "tajik_border_attacks_2025"]
   balances:
     "nakhchivan_1992": {defenders: 3501, attackers: 6236}
     "karabakh_1992_94": {defenders: 3505, attackers: 6221}

@@ -20,6 +20,10 @@ reference:
     "pezeshkian_2024": {}
     "trump_2025": {}
     "merz_2025": {}
+  script:
+    ["donbas_line_2022", "invasion_2022", "turkmen_son_2022", "truss_2022", "armenia_attacked_2022", "batken_2022", "sunak_2022",
+     "partisans_2022", "belgorod_2023", "mutiny_2023", "karabakh_falls_2023", "kobakhidze_2024", "starmer_2024",
+     "pezeshkian_2024", "kursk_2024", "trump_2025", "merz_2025", "north_front", "line_of_contact", "minsk_again"]
   balances:
     "armenia_attacked_2022": {defenders: 9086, attackers: 14001}
     "batken_2022": {defenders: 3155, attackers: 938}

@@ -33,6 +33,7 @@ MOTIVES = translatable({
     history.STAKES: "their unsettled dispute", history.PROSPECTS: "the weakness of {target}",
     history.FEUD: "their earlier clashes", history.SPILLOVER: "the fighting inside {attacker}",
     history.OPENING: "the turmoil in {target}", history.ESTRANGEMENT: "the turn of {target} towards a rival power",
+    history.CHARACTER: "the hard line of the government of {attacker}",
 }, context="motive")  # fmt: skip
 """The motives that can explain an attack, in plain words."""
 MOVED = Message("{title} (in history this came on {date})", context="chronicle")
@@ -45,6 +46,11 @@ SETTLEMENTS = translatable({
     history.AFTER_MEDIATION: "{who} and {whom} settle their dispute after mediation",
 }, context="chronicle")  # fmt: skip
 """Templates for a generated settlement, by its reason."""
+ALARMS = translatable({
+    history.OF_WAR: "its attack on {victim}", history.OF_ANNEXATION: "its absorption of {victim}",
+    history.OF_CONQUEST: "the government that it has imposed on {victim}",
+}, context="chronicle")  # fmt: skip
+"""What alarms a state's neighbours."""
 ALIENATED = translatable({
     history.OWN_TURN: "{who} has turned away from {whom}", history.LEADERS_DECLINE: "{whom} has grown weak",
 }, context="chronicle")  # fmt: skip
@@ -58,11 +64,12 @@ OF_LIVING_HISTORY = {
     "motive": translatable(history.ATTACK_MOTIVES, context="motive"),
     "cause": translatable((
         "", "undemocratic rule", "half-free politics", "poverty", "recession", "armed conflict", "earlier upheavals",
-        "lost trust in the government", "recent disorder",
+        "lost trust in the government", "recent disorder", "resistance to an imposed government",
     ), context="cause"),
     "course": translatable((
         "", "it has another kind of regime", "its government has fallen, unlike in history",
         "a government that fell in history has not fallen", "it has turned between the patrons", "its patron has changed course",
+        "its government has another character",
     ), context="course"),
     "alienation": translatable(("", "its turn from the leading power", "the leading power's decline"), context="alienation"),
     "regime": translatable((

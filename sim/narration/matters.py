@@ -42,6 +42,8 @@ TOGETHER = frozenset({
     kinds.E_PARTNER, kinds.E_SESSION_BOYCOTTED, kinds.E_STOPPED_DUES, kinds.E_VOTE_LOST, kinds.E_FROZE, kinds.E_NOTICE,
 })  # fmt: skip
 """Event kinds that are merged into one line when several states do the same on one day."""
+ALARM = ("whom", "subject", "detail")
+"""The fields that the rows of states which one deed has alarmed have in common."""
 OF_AN_APPEAL = frozenset({
     kinds.E_APPEAL, kinds.E_ANSWERED, kinds.E_INADMISSIBLE, kinds.E_PASSED, kinds.E_FAILED, kinds.E_HOST_CONSENTED,
     kinds.E_HOST_REFUSED, kinds.E_MANDATE_GRANTED, kinds.E_MANDATE_REFUSED, kinds.E_WITHDRAWN, kinds.E_INSISTED, kinds.E_TABLED,
@@ -198,6 +200,9 @@ class MatterGrouper:
             return
         elif kind in (kinds.E_EXERCISE_BOYCOTTED, kinds.E_EXERCISE):
             self.take_exercise(row)
+        elif kind == kinds.E_ALARMED:
+            same = [one for one in self.today(row, kind) if all(one.rows[0][key] == row[key] for key in ALARM)]
+            same[0].rows.append(row) if same else self.add(row)
         elif kind in TOGETHER and row.who >= 0 and (same := self.today(row, kind)):
             same[0].rows.append(row)
         else:

@@ -10,7 +10,7 @@ import numpy as np
 from sim.narration import phrases
 from sim.narration.deals import payment_words, term_words
 from sim.narration.front_captures import find_place, name_place
-from sim.narration.history_phrases import OF_LIVING_HISTORY, POSTPONED, SETTLEMENTS, SUCCESSION
+from sim.narration.history_phrases import ALARMS, OF_LIVING_HISTORY, POSTPONED, SETTLEMENTS, SUCCESSION
 from sim.narration.motions import finding_words, motion_phrase
 from sim.narration.names import date_text, describe_clause, instrument_words, sentence_case, state_in_sentence, state_or
 from sim.narration.templates import CONTEXT, fill_template
@@ -148,6 +148,16 @@ def place_words(context: EventContext) -> str:
     return "" if place is None else name_place(context.names, place, int(row.day), context.language)
 
 
+def alarm_words(context: EventContext) -> str:
+    """Say what has alarmed a state's neighbours, or return "" if the row has no known cause or victim."""
+    cause, victim = ALARMS.get(int(context.row.detail)), int(context.row.subject)
+    return (
+        translate(cause, context.language, victim=context.state(victim))
+        if cause and 0 <= victim < len(context.names.states)
+        else ""
+    )
+
+
 WORDS: dict[str, Callable[[EventContext], object]] = {
     "value": lambda context: context.row.value,
     "who": lambda context: list_names(map(context.state, context.group or (context.row.who,)), context.language),
@@ -172,6 +182,7 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     ),
     "detail": detail_words,
     "help": detail_words,
+    "alarm": alarm_words,
     "crisis": crisis_words,
     "deed": lambda context: fill_first_complete(
         phrases.SPOKE.get(int(context.row.detail), phrases.SPOKE[kinds.STATEMENT]), context

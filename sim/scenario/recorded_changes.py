@@ -1,4 +1,4 @@
-"""Read from a scenario which events change governments, and which are the sequels of a recorded war."""
+"""Read from a scenario which events change governments or draw a reaction, and which are the sequels of a recorded war."""
 
 import re
 from collections.abc import Iterator
@@ -14,6 +14,7 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import risk_of
 
 WORD = re.compile(r"[\w-]+")
+DEEDS = (opcodes.CRISIS, opcodes.LEADER, opcodes.LEADER_EXIT, opcodes.LEAVE, opcodes.MERGE)
 
 
 def _effects(steps: list[Instruction], line: int) -> Iterator[Instruction]:
@@ -38,6 +39,15 @@ def changes_of(setting: Setting, names: Names) -> dict[str, RecordedChangeEntry]
             regime = next((history.REGIMES[regime] for regime in regimes if regime), None)
             changes[name] = RecordedChangeEntry.model_validate({"regime": regime, "shifts": round(sum(shifts, 0.0), 6)})
     return changes
+
+
+def deeds_of(setting: Setting, names: Names) -> list[str]:
+    """Return the events to which others would react if they were an author's change. A card states its own consequences."""
+    steps = [Instruction(*row) for row in setting.instructions.tolist()]
+    lines = zip(names.events, setting.script["effects"].tolist(), strict=False)
+    return [
+        name for name, line in lines if not name.startswith(PREFIX) and any(step.op in DEEDS for step in _effects(steps, line))
+    ]
 
 
 def sequels_of(scenario: Scenario) -> dict[str, str]:

@@ -1,4 +1,4 @@
-format: 7
+format: 8
 id: majority
 title: Majority voting on force
 extends: real-timeline

@@ -1,4 +1,4 @@
-format: 7
+format: 8
 id: peace-majority
 title: No invasion of Ukraine, and majority voting on force
 extends: majority.yaml

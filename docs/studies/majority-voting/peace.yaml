@@ -1,4 +1,4 @@
-format: 7
+format: 8
 id: peace
 title: No invasion of Ukraine
 extends: real-timeline

@@ -1,4 +1,4 @@
-format: 7
+format: 8
 id: placebo
 title: Majority voting on sanctions
 extends: real-timeline

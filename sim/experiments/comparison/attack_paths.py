@@ -88,6 +88,8 @@ def _motive_path(search: PairSearch, attack: Attack, motive: str) -> Path | None
         return search.recent(day, 2 * YEAR, lambda one: _is_upheaval(one, state))
     if motive == "deterrence":
         return _deterrence_path(search, attack)
+    if motive == "character":
+        return search.through_term(Term("on_course", (attacker,)), day)
     terms = [Term("disputed", both, 1)]
     if motive == "estrangement":
         hostility = Term("affinity", tuple(search.runs[1].start.scenario.patrons or ()), -1)

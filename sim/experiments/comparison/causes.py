@@ -15,6 +15,7 @@ ATTACK_MOTIVES = {
     "opening": ("{1} is less weakened by trouble at home", "trouble at home weakens {1}"),
     "deterrence": ("{0} is deterred more", "{0} is deterred less"),
     "estrangement": ("{0} has less fear of losing {1} to its rival", "{0} has more fear of losing {1} to its rival"),
+    "character": ("the government of {0} is less ready to use force", "the government of {0} is readier to use force"),
 }
 """For an attacker and its target: the words for a motive that is weaker after the change, and for one that is stronger."""
 QUANTITIES = {

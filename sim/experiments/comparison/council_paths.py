@@ -145,6 +145,7 @@ class SharedCrisis:
                 Term("grievance_with", (voter, organisation)),
                 *(Term(word, (voter, self.target)) for word in ("debt", "grievance")),
             ],
+            "character": [Term("on_course", (voter,))],
             "sovereignty": [Term("democracy", (voter,))],
             "shared_threat": [Term("stability", (voter,)), Term("democracy", (voter,))],
             **{name: strength_terms(voter, 0) for name in ("cost", "overstretch")},

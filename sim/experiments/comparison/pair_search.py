@@ -26,9 +26,10 @@ LEAST_SHOWN = 0.002
 """The same where a quantity is known to matter, as in a condition that fails."""
 LEAST_PART = 0.25
 """The part of a gap that an earlier difference must have opened."""
-UNWORDED = {"on_course", "recorded_leader", "member", "status", "disputed", "flag", "present", "in_force", "at_war", "base_open"}
+OF_A_COURSE = ("on_course", "hardness", "turn", "loyalty")
+UNWORDED = {*OF_A_COURSE, "recorded_leader", "member", "status", "disputed", "flag", "present", "in_force", "at_war", "base_open"}
 """Quantities that need no step of their own, because the difference that sets one says the same."""
-SET_BY = {"on_course": COURSE, "member": MEMBERSHIP, "status": MEMBERSHIP}
+SET_BY = {**dict.fromkeys(OF_A_COURSE, COURSE), "member": MEMBERSHIP, "status": MEMBERSHIP}
 """The kind of milestone that logs each change of a quantity."""
 CONDITION = "Its condition"
 """The start of a step that matters only at the end of a path."""

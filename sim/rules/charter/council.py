@@ -22,7 +22,7 @@ from sim.rules.world.memberships import raise_grievance
 from sim.rules.world.pools import free_proposal
 from sim.rules.world.promises import settle_votes
 from sim.rules.world.queries import in_force, is_dormant, is_ruling, is_sanction
-from sim.rules.world.row_types import WorldRows
+from sim.rules.world.row_types import CrisisRow, WorldRows
 
 NOTHING_MORE = -1
 
@@ -141,11 +141,19 @@ def has_fallen(world, crisis):
 
 
 @rule
+def is_disowned(world: WorldRows, crisis: CrisisRow, asked_on: int) -> bool:
+    """Return True if the government that asked on a day for help against a rising has fallen since, by other hands."""
+    is_asked = crisis.appeal == kinds.APPEAL_ASKED and crisis.kind == kinds.INSURGENCY
+    return is_asked and world.governments[crisis.target].appeals_ended_on >= asked_on
+
+
+@rule
 def is_moot(world, motion, crisis):
     """Return True for a motion to send troops to a crisis that has ended, or to help a government that has fallen."""
     proposal = world.proposals[motion]
-    if crisis >= 0 and kinds.MISSION <= proposal.instrument <= kinds.COLLECTIVE_DEFENCE and has_fallen(world, crisis):
-        return True
+    if crisis >= 0 and kinds.MISSION <= proposal.instrument <= kinds.COLLECTIVE_DEFENCE:
+        if has_fallen(world, crisis) or is_disowned(world, world.crises[crisis], proposal.opened):
+            return True
     if proposal.matter != kinds.USE_OF_FORCE:
         return False
     return crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN

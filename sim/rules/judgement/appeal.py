@@ -1,6 +1,7 @@
 """Whether a state in a crisis asks for help. `sim.rules.judgement.request` chooses the measure."""
 
 from sim.rules.compiler import entry, rule
+from sim.rules.judgement.character import loyalty_to
 from sim.rules.judgement.request import available_instrument, of_use, sought_by_target
 from sim.rules.judgement.terms import is_attack_on_member, is_home_affair, is_internal, is_nonstate, is_troops, is_war, weight_of
 from sim.rules.vocab import kinds, questions
@@ -62,6 +63,7 @@ def utility_of_asking(world: WorldRows, setting: SettingRows, crisis: int, sough
     seat = world.seats[organisation, record.target]
     is_apart = seat.status in (kinds.FROZEN, kinds.LEAVING) and is_home_affair(record.kind)
     utility += noted(world, questions.GRIEVANCE, -p.appeal_grievance * seat.grievance - (ESTRANGED if is_apart else 0.0))
+    utility += noted(world, questions.CHARACTER, p.character_appeal * loyalty_to(world, organisation, record.target))
     if record.self_inflicted == 1:
         utility += noted(world, questions.SELF_INFLICTED, -p.appeal_self_inflicted)
     if record.treaty_territory == 0:

@@ -1,6 +1,7 @@
 """Whether a state stays, leaves, freezes its membership, returns or joins. Dependence retains members; grievance repels them."""
 
 from sim.rules.compiler import always_inlined, entry, rule
+from sim.rules.judgement.character import is_under_review, loyalty_to
 from sim.rules.judgement.terms import is_war, outside_fear
 from sim.rules.vocab import deals, kinds, questions
 from sim.rules.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
@@ -66,6 +67,7 @@ def tie(world, setting, organisation, state):
     total += noted(world, questions.PROMISES, pull_to_stay(world, setting, organisation, state))
     if organisation == world.now[0].focus:
         total += noted(world, questions.INTEREST, interest_in(world, state, deals.MEMBER, state) + seat.attachment)
+        total += noted(world, questions.CHARACTER, p.character_tie * loyalty_to(world, organisation, state))
     if leading >= 0 and leading != state:
         pair = world.pairs[state, leading]
         dependence = p.tie_dependence * clamp(pair.dependence + 0.5 * pair.pressure, 0.0, 1.0)
@@ -168,6 +170,8 @@ def is_open_to(world, setting, organisation, state, move):
     status = seat.status
     if move == kinds.APPLY:
         return status == kinds.OUTSIDE or status == kinds.LEFT or status == kinds.SUSPENDED
+    if is_under_review(world, setting, organisation, state, move):
+        return True
     bitter = seat.grievance >= setting.parameters[0].freeze_grievance
     if move == kinds.FREEZE:
         return status == kinds.MEMBER and bitter
@@ -192,7 +196,7 @@ def rate_of_move(world, setting, organisation, state, move):
 
     Grievance alone does not cause a freeze. Public opinion must also be against the organisation, and the government's own tie
     to it weak. A freeze already ends a member's duties, so a frozen member is in no hurry to leave; its tie decides which way
-    it goes in the end.
+    it goes in the end. A new government with a character reviews its seat by the tie alone.
     """
     p = setting.parameters[0]
     if not is_open_to(world, setting, organisation, state, move):
@@ -203,6 +207,9 @@ def rate_of_move(world, setting, organisation, state, move):
     if leading == state or not is_member(world, organisation, state):
         return 0.0
     seat = world.seats[organisation, state]
+    if is_under_review(world, setting, organisation, state, move):
+        attachment = tie(world, setting, organisation, state)
+        return p.seat_review_rate * logistic(attachment if move == kinds.UNFREEZE else -attachment)
     if move == kinds.FREEZE:
         against = 2.0 * max(0.0, 0.5 - seat.opinion)
         estranged = 2.0 * logistic(-tie(world, setting, organisation, state))  # 1 for a government that is indifferent
@@ -221,8 +228,10 @@ def rate_of_move(world, setting, organisation, state, move):
 
 @rule
 def may_move(world, setting, organisation, state, move):
-    """Return False during the cooldown after a state's last major move. Dues and boycotts have no cooldown."""
+    """Return False during the cooldown after a state's last major move. Dues, boycotts and a review have no cooldown."""
     if move == kinds.STOP_DUES or move == kinds.PAY_DUES or move == kinds.BOYCOTT:
+        return True
+    if is_under_review(world, setting, organisation, state, move):
         return True
     return world.now[0].day - world.seats[organisation, state].moved_on >= setting.parameters[0].move_pause_days
 

@@ -4,6 +4,7 @@ from sim.rules.compiler import rule
 from sim.rules.compiler.row_views import reals_at
 from sim.rules.judgement import interests, position, terms, war_terms
 from sim.rules.judgement.beneficiary import concerned, outlay, service
+from sim.rules.judgement.character import character_term
 from sim.rules.vocab import deeds, kinds
 from sim.rules.vocab.arithmetic import logistic, ratio
 from sim.rules.world.aid_costs import part_of_bill
@@ -67,6 +68,7 @@ def weigh_relations(
         world, setting, organisation, voter=voter, state=state, served=served, lobbied=vote.lobbied
     )
     vote.term_interest = interests.interest(world, setting, motion, voter, served)
+    vote.term_character = character_term(world, setting, proposal, voter, state=state, served=served)
     vote.term_promises = pull_on_vote(world, setting, motion, voter)
     vote.pays = 1.0 if vote.term_promises > 0.0 and is_billed(world, motion, voter) else 0.0  # a bought aye includes its share
     if state >= 0:

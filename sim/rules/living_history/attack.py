@@ -75,6 +75,7 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     else:  # a scripted scenario keeps no feuds, and its meters assume those of a first day
         situation.heat, situation.peace_years = 0.0, 0.0 if dispute >= 0 else float(history.PEACE_BEFORE)
     situation.democracy = min(world.states[attacker].democracy, world.states[target].democracy)
+    situation.hardness = history.HARDNESS[world.governments[attacker].character]
     situation.defeat = world.states[attacker].defeat
     situation.own_conflict = 1.0 if has_conflict(world, attacker) else 0.0
     has_fallen = float(today - world.governments[target].last_fall) < 2.0 * DAYS_IN_YEAR
@@ -150,14 +151,14 @@ def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> 
     stakes = fitted_weight(question, history.STAKES) * situation.disputed
     prospects = fitted_weight(question, history.PROSPECTS) * situation.power_share
     feud, peace = fitted_weight(question, history.FEUD), fitted_weight(question, history.PEACE)
-    deterrence, estranged = 0.0, 0.0
+    deterrence, estranged, hard = 0.0, 0.0, 0.0
     if question == history.FORCE:
         reach += coefficients.SEA_REACH * situation.sea_border
         stakes += stakes_term(p, situation.gravity, situation.tension, situation.power_share if is_current else 1.0)
         if is_current:
             weakness = share(1.0 - situation.power_share / coefficients.HOPELESS_SHARE)
             prospects += coefficients.HOPELESS * situation.land_border * weakness
-        estranged = p.estrangement_force
+        estranged, hard = p.estrangement_force, p.character_force
     elif question == history.WAR:
         stakes += p.war_dispute * situation.gravity
         prospects -= CAUTION * situation.defeat
@@ -176,6 +177,7 @@ def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> 
         fitted_weight(question, history.OPENING) * situation.turmoil,
         deterrence,
         estranged * situation.estrangement,
+        hard * situation.hardness,
     )
 
 
@@ -214,6 +216,7 @@ def note_attack_motives(world: WorldRows, setting: SettingRows) -> None:
     for term in range(history.REACH, history.DETERRENCE):
         noted(world, questions.REACH + term - history.REACH, motive_of(situation, setting, history.FORCE, term))
     noted(world, questions.ESTRANGEMENT, motive_of(situation, setting, history.FORCE, history.ESTRANGEMENT))
+    noted(world, questions.CHARACTER, motive_of(situation, setting, history.FORCE, history.CHARACTER))
     noted(world, questions.DETERRENCE, motive_of(situation, setting, history.WAR, history.DETERRENCE))
 
 
@@ -226,7 +229,7 @@ def log_motives(world: WorldRows, setting: SettingRows, attacker: int, target: i
     situation = world.situation[0]
     chance = attack_chance(situation, setting, risk)
     log_event(world, kinds.E_RISK_WEIGHED, who=attacker, whom=target, subject=event, detail=risk, value=chance)
-    for motive in range(history.ESTRANGEMENT + 1):
+    for motive in range(history.CHARACTER + 1):
         term = motive_of(situation, setting, history.FORCE, motive)
         if risk != history.FORCE:
             term += motive_of(situation, setting, risk, motive)

@@ -2,7 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.dynamics.escalation import is_attack
-from sim.rules.living_history.course import note_recorded_shift
+from sim.rules.living_history.neighbours import alarm_neighbours, cool_without_turning, resent_exit
 from sim.rules.living_history.new_governments import note_leader, note_scripted_change
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
@@ -12,12 +12,11 @@ from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.expeditions import is_scripted_expedition
 from sim.rules.world.crises.origin import has_written_successor, is_in_record
 from sim.rules.world.disputes import dispute_between, leave_dispute
-from sim.rules.world.lasting import shift_affinity_for_good
 from sim.rules.world.military.belligerents import enemy_of_force, fighters_in, is_fighting_force, is_open_war
 from sim.rules.world.pools import crisis_slot
 from sim.rules.world.rng import L_RECORD, random_uniform
 from sim.rules.world.row_types import ChronicleRow, SettingRows, WorldRows
-from sim.rules.world.succession import install_leader, lose_office
+from sim.rules.world.succession import has_installed, install_leader, lose_office
 
 RIVALRY = 3
 """An RNG step."""
@@ -28,17 +27,17 @@ DEADLY = 0.3
 @rule
 def estrange_by_war(world: WorldRows, setting: SettingRows, attacker: int, target: int, intensity: float, is_new: bool) -> None:
     """Lower two states' affinity for good, after a war that their series does not contain. A moved war is not `is_new`."""
-    before, before_attacker = lean(world, setting, target), lean(world, setting, attacker)
     friendship = max(0.0, world.pairs[target, attacker].affinity)  # friends have further to fall
-    amount = -setting.parameters[0].war_lasting_affinity * intensity * (1.0 + friendship)
-    shift_affinity_for_good(world, setting, attacker, target, amount)
-    # A war is no defection. If it counted as one, it would be the cause of the next.
-    note_recorded_shift(world, setting, target, attacker, amount)
-    note_recorded_shift(world, setting, attacker, target, amount)
-    world.governments[target].usual_lean += lean(world, setting, target) - before
-    world.governments[attacker].usual_lean += lean(world, setting, attacker) - before_attacker
+    loss = setting.parameters[0].war_lasting_affinity * intensity * (1.0 + friendship)
+    cool_without_turning(world, setting, target, attacker, loss)
     if is_new and turn_from(world, setting, target, attacker) > 0.0:  # the patron has answered this turn
         world.governments[target].usual_lean = lean(world, setting, target)
+
+
+@rule
+def is_unscripted(setting: SettingRows, event: int) -> bool:
+    """Return whether a deed is the model's (`event` is -1) or an author's change. A world's own script has its own reactions."""
+    return event < 0 or setting.recorded[event].is_added == 1
 
 
 @rule
@@ -56,6 +55,8 @@ def note_attack(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
     is_new = not is_in_record(setting, world.crises[crisis])
     if row.detail == kinds.AGGRESSION and (is_new or world.events[world.crises[crisis].event].moved_by != 0):
         estrange_by_war(world, setting, attacker, target, intensity=row.value, is_new=is_new)
+    if row.detail == kinds.AGGRESSION and is_new and is_unscripted(setting, world.crises[crisis].event):
+        alarm_neighbours(world, setting, attacker, target, history.OF_WAR)
     if not is_new or row.value < DEADLY:
         return
     becomes_rival = (
@@ -145,7 +146,12 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
             note_outcome(world, setting, row)
         elif row.kind == kinds.E_LEADER:
             note_leader(world, setting, row)
+            if row.whom >= 0 and has_installed(world, row.whom, row.who):
+                alarm_neighbours(world, setting, row.whom, row.who, history.OF_CONQUEST)
         elif row.kind == kinds.E_LEADER_LEFT and row.subject >= 0:
             note_scripted_change(world, setting, row.who, row.subject)
         elif row.kind == kinds.E_NOTICE or row.kind == kinds.E_NOT_RENEWED or row.kind == kinds.E_SUSPENDED:
             log_alienation(world, setting, row.who, row.organisation)
+            resent_exit(world, setting, row.who, row.organisation)
+        elif row.kind == kinds.E_LEFT:
+            resent_exit(world, setting, row.who, row.organisation)

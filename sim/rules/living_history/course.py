@@ -7,16 +7,19 @@ name, and end with one of another kind. Time alone changes nothing.
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.living_history.governments import establishment
 from sim.rules.vocab import history, kinds
+from sim.rules.vocab.arithmetic import clamp
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.alignment import is_patron
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.lasting import AFFINITY, hold_at, hold_series
 from sim.rules.world.rng import L_RECORD, derive_key, random_uniform
-from sim.rules.world.row_types import PairStretchRow, SettingRows, WorldRows
+from sim.rules.world.row_types import GovernmentRow, PairStretchRow, SettingRows, WorldRows
 from sim.rules.world.tables.setting import T_DEMOCRACY
 
 CONTAGION = 5
 """An RNG step."""
+WIDEST_TURN = 2.0
+"""The largest turn that conditions read: from the side of one patron to that of the other."""
 
 
 @rule
@@ -38,16 +41,21 @@ def affinity_series(setting: SettingRows, state: int, other: int) -> int:
 
 
 @rule
+def lasting_turn(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return what unrecorded lasting shifts add to a state's affinity with the second patron, less that with the first."""
+    first = affinity_series(setting, state, setting.history[0].first_patron)
+    second = affinity_series(setting, state, setting.history[0].second_patron)
+    turn = world.pair_stretches[second].lasting if second >= 0 else 0.0
+    return turn - (world.governments[state].recorded_turn + (world.pair_stretches[first].lasting if first >= 0 else 0.0))
+
+
+@rule
 def unrecorded_turn(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return how far a state has turned between the patrons for good, beyond what the record has.
 
     The two patrons share one affinity, so a shift of it is the turn of whichever has an unrecorded leader.
     """
-    government = world.governments[state]
-    first = affinity_series(setting, state, setting.history[0].first_patron)
-    second = affinity_series(setting, state, setting.history[0].second_patron)
-    turn = world.pair_stretches[second].lasting if second >= 0 else 0.0
-    turn -= government.recorded_turn + (world.pair_stretches[first].lasting if first >= 0 else 0.0)
+    government, turn = world.governments[state], lasting_turn(world, setting, state)
     if is_patron(setting, state):
         return abs(turn) if government.on_record == 0 else 0.0
     return 0.5 * abs(turn)
@@ -112,6 +120,36 @@ def hold_democracy(world: WorldRows, state: int, index: float) -> None:
     hold_series(stretch)
 
 
+@rule
+def character_of_regime(government: GovernmentRow) -> int:
+    """Return the character as which conditions read a government without one: a new democracy is liberal, and a junta a hawk."""
+    usual = government.regime_left if government.regime_left != history.NO_REGIME else government.recorded_regime
+    if government.regime == usual:
+        return history.NO_CHARACTER
+    if government.regime == history.DEMOCRACY:
+        return history.LIBERAL
+    return history.HAWK if government.regime == history.MILITARY else history.NO_CHARACTER
+
+
+@rarely_called
+@rule
+def review_direction(world: WorldRows, setting: SettingRows, state: int) -> None:
+    """Note for conditions in which direction a government has left its course. On course, all three values stay 0."""
+    government, patrons = world.governments[state], setting.history[0]
+    if government.on_course == 1:
+        return
+    character, turn = government.character, lasting_turn(world, setting, state)
+    if is_patron(setting, state):  # it has one series, and not two
+        turn *= 2.0 if state == patrons.first_patron else -2.0
+    if character == history.NO_CHARACTER:
+        character = character_of_regime(government)
+        turn += history.TURN[character] if government.applied_turn == 0.0 else 0.0
+    elif patrons.first_patron < 0:
+        turn = history.TURN[character]
+    government.hardness, government.loyalty = history.HARDNESS[character], history.LOYALTY[character]
+    government.turn = clamp(turn, -WIDEST_TURN, WIDEST_TURN)
+
+
 @rarely_called
 @rule
 def leave_course(world: WorldRows, setting: SettingRows, state: int, reason: int, patron: int) -> None:
@@ -124,6 +162,8 @@ def leave_course(world: WorldRows, setting: SettingRows, state: int, reason: int
     government = world.governments[state]
     if government.on_course == 1:
         government.on_course, government.left_course_on = 0, world.now[0].day
+        government.regime_left = government.recorded_regime
+        review_direction(world, setting, state)
         if has_record(world, setting) and world.states[state].ended == 0:
             log_event(world, kinds.E_COURSE_LEFT, who=state, whom=patron, detail=reason)
             if is_patron(setting, state) and anticipates_record(world, setting, state, reason):
@@ -140,13 +180,24 @@ def leave_course(world: WorldRows, setting: SettingRows, state: int, reason: int
 
 
 @rule
+def has_other_regime(government: GovernmentRow) -> bool:
+    """Return whether a state is a democracy where the record has none, or the reverse."""
+    return (government.regime == history.DEMOCRACY) != (government.recorded_regime == history.DEMOCRACY)
+
+
+@rule
 def review_course(world: WorldRows, setting: SettingRows, state: int) -> None:
-    """Take a state off its course if its kind of regime or its position between the patrons is not the recorded one."""
+    """Take a state off its course if its character, kind of regime or position between the patrons is not the recorded one."""
     government = world.governments[state]
-    if (government.regime == history.DEMOCRACY) != (government.recorded_regime == history.DEMOCRACY):
+    if government.character != history.NO_CHARACTER:
+        reason = history.OTHER_REGIME if has_other_regime(government) else history.OTHER_CHARACTER
+        leave_course(world, setting, state, reason, patron=-1)
+    elif has_other_regime(government):
         leave_course(world, setting, state, history.OTHER_REGIME, patron=-1)
     elif unrecorded_turn(world, setting, state) > setting.parameters[0].course_tolerance:
         leave_course(world, setting, state, history.TURNED, patron=-1)
+    if government.on_course == 0:
+        review_direction(world, setting, state)
 
 
 @rule

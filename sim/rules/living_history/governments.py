@@ -14,6 +14,8 @@ LEAST_INCOME = 100.0
 """USD. A floor for states whose GDP is not given."""
 USUAL_HALF_DEMOCRACY = 1.0
 """Logits. Roughly what the term for half-democracy gives any state, so that only the rest counts as a cause."""
+RESISTANCE_YEARS = 5.0
+"""Years after which the resistance to an imposed government has halved. An assumption."""
 
 
 @rule
@@ -118,6 +120,16 @@ def disorder(world: WorldRows, setting: SettingRows, state: int) -> float:
 
 
 @rule
+def resistance(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
+    """Return what it adds to the log-odds of a risk at home that another state has imposed the government, against the record."""
+    government = world.governments[state]
+    if risk != history.RISING or world.states[state].victors_sponsor == 0 or government.on_course == 1:
+        return 0.0
+    years = float(world.now[0].day - government.lost_on) / DAYS_IN_YEAR
+    return setting.parameters[0].imposed_rising / (1.0 + years / RESISTANCE_YEARS)
+
+
+@rule
 def strongest_cause(world: WorldRows, setting: SettingRows, state: int, risk: int) -> int:
     """Return the cause (`history.HOME_CAUSES`) that raises a risk at home most above that of a typical state; 0 if none does."""
     found, most, conflict = history.NO_CAUSE, 0.0, 1.0 if has_conflict(world, state) else 0.0
@@ -131,7 +143,7 @@ def strongest_cause(world: WorldRows, setting: SettingRows, state: int, risk: in
             term -= USUAL_HALF_DEMOCRACY
         if term > most:
             found, most = cause, term
-    return found
+    return history.OF_IMPOSITION if resistance(world, setting, state, risk) > most else found
 
 
 @rule
@@ -157,6 +169,7 @@ def chance_at_home(world: WorldRows, setting: SettingRows, state: int, risk: int
         return 0.0
     conflict = 1.0 if has_conflict(world, state) else 0.0
     fitted = fitted_log_odds(world, setting, state, risk, conflict)
+    fitted += resistance(world, setting, state, risk)
     return logistic(fitted + discontent(world, setting, state) + disorder(world, setting, state))
 
 

@@ -2,7 +2,9 @@
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.living_history import coefficients
+from sim.rules.living_history.character import end_character
 from sim.rules.living_history.course import follows_record, hold_democracy, leave_course, review_course
+from sim.rules.living_history.falls import end_government
 from sim.rules.living_history.governments import establishment
 from sim.rules.living_history.successions import schedule_election
 from sim.rules.vocab import history, kinds
@@ -85,15 +87,6 @@ def reorient(world: WorldRows, setting: SettingRows, state: int, turn: float) ->
 
 
 @rule
-def end_appeals(world: WorldRows, setting: SettingRows, state: int) -> None:
-    """Keep a fallen government's successors from repeating its appeals in the crises at home."""
-    for crisis in range(world.now[0].crises_used):
-        record = world.crises[crisis]
-        if record.stage == kinds.CRISIS_OPEN and record.target == state and record.aggressor < 0:
-            record.appeals = max(record.appeals, int(setting.parameters[0].appeals_most))
-
-
-@rule
 def last_attacker(world: WorldRows, state: int) -> int:
     """Return the state that has most recently attacked another in this run, or -1."""
     attacker, latest = -1, world.now[0].first_day - 1
@@ -112,9 +105,11 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     if has_fallen:
         leave_course(world, setting, state, history.UNRECORDED_FALL, patron=-1)
         count_fall(world, state)
-        end_appeals(world, setting, state)
+        end_government(world, setting, state)
         schedule_election(world, state, now.day)
         world.states[state].stability = share(world.states[state].stability - p.fall_stability)
+    if has_fallen or how == kinds.VOTED_OUT:
+        end_character(world, setting, state)
     if follows_record(world, setting, state) and government.regime != history.INTERIM:
         return  # the record says that the course was kept; an interim government, as that of a new state, has none
     is_beaten = government.lost_on == now.day and government.lost_by == history.BY_DEFEAT

@@ -45,6 +45,7 @@ def reason_to_settle(world: WorldRows, setting: SettingRows, state: int, other: 
         return feud.ended_by
     since = world.states[state].leader_since
     is_new = since > world.now[0].first_day and float(today - since) < ripe and since > feud.last_attack
+    is_new = is_new and history.HARDNESS[world.governments[state].character] <= 0.0
     return history.AFTER_NEW_GOVERNMENT if is_new and not has_turned_against(world, setting, state, other) else history.NO_REASON
 
 

@@ -5,6 +5,7 @@ from sim.rules.script.due_days import make_due
 from sim.rules.script.effects_crises import change_crises
 from sim.rules.script.effects_deals import make_deal
 from sim.rules.script.effects_diplomacy import apply_diplomatic_effect
+from sim.rules.script.effects_leaders import change_leader
 from sim.rules.script.effects_organisations import change_organisation
 from sim.rules.script.effects_seats import change_seat
 from sim.rules.script.effects_stage import change_stage
@@ -24,6 +25,7 @@ from sim.rules.script.opcodes import (
     DISSOLVE,
     END,
     LEADER,
+    LEADER_EXIT,
     MORE,
     ONLY_IF,
     RECALL_TROOPS,
@@ -95,10 +97,8 @@ def apply_effects(world, setting, first, event):
             pass
         elif SHIFT <= step.op <= SET:
             change_quantity(world, setting, step, amount, is_recorded=event >= 0 and setting.recorded[event].in_record == 1)
-        elif step.op == LEADER:
-            apply_diplomatic_effect(world, setting, step, event, amount)
-            if setting.instructions[line + 1].op == MORE:
-                world.governments[step.a].term = setting.instructions[line + 1].a
+        elif step.op == LEADER or step.op == LEADER_EXIT:
+            change_leader(world, setting, line, event, amount)
         elif step.op == DEAL:
             make_deal(world, setting, line, amount)
         elif step.op == SET_GARRISON:
@@ -117,7 +117,7 @@ def apply_effects(world, setting, first, event):
         elif step.op >= RENEWAL:
             change_organisation(world, setting, line, event, amount)
         elif step.op >= SIGN:
-            change_seat(world, setting, step)
+            change_seat(world, setting, step, event)
         elif step.op >= CRISIS:
             change_crises(world, setting, line, event, amount)
         elif step.op != MORE:

@@ -1,10 +1,8 @@
-"""Effects on bases, pressure, leaders and recognition, and effects that only log an event."""
+"""Effects on bases, pressure and recognition, and effects that only log an event."""
 
 from sim.rules.compiler import rule
 from sim.rules.script.opcodes import (
     ASK_BASE,
-    LEADER,
-    LEADER_EXIT,
     LIFT_PRESSURE,
     MESSAGE,
     POLL,
@@ -13,15 +11,13 @@ from sim.rules.script.opcodes import (
     SET_BASE,
     YES_OR_NO,
 )
-from sim.rules.vocab import history, kinds
-from sim.rules.vocab.arithmetic import share
+from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.bases import set_base
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.pools import open_decision, open_proposal
 from sim.rules.world.queries import in_force
 from sim.rules.world.rng import derive_key
-from sim.rules.world.succession import count_fall, install_leader, lose_office
 
 
 @rule
@@ -35,34 +31,12 @@ def apply_diplomatic_effect(world, setting, step, event, amount):
         put_pressure(world, step, amount)
     elif step.op == LIFT_PRESSURE:
         lift_pressure(world, step, amount)
-    elif step.op == LEADER or step.op == LEADER_EXIT:
-        change_leader(world, step, event, amount)
     elif step.op == RECOGNITION:
         ask_for_recognition(world, setting, step, event)
     elif step.op == POLL:
         log_event(world, kinds.E_POLL, who=step.a, organisation=step.b, subject=event, value=world.seats[step.b, step.a].opinion)
     elif step.op == MESSAGE:
         log_event(world, kinds.E_MESSAGE, subject=event, detail=step.a)
-
-
-@rule
-def change_leader(world, step, event, amount):
-    """Apply `leader` (a new leader takes power) or `leader_exit` (the leader leaves; a later `leader` logs the successor)."""
-    state = world.states[step.a]
-    state.stability = share(state.stability + amount)
-    if step.b == kinds.OUSTED or step.b == kinds.DEPOSED:
-        count_fall(world, step.a)
-        lose_office(world, step.a, history.BY_OVERTHROW if step.b == kinds.OUSTED else history.BY_COUP)
-    elif step.b == kinds.VOTED_OUT:
-        lose_office(world, step.a, history.BY_ELECTION)
-    if step.op == LEADER:
-        install_leader(world, step.a, event=event, how=kinds.NO_EXIT, backer=-1, stability=amount)
-        government = world.governments[step.a]
-        government.regime = step.c if step.c > 0 else government.regime
-        government.regime_set_on = world.now[0].day if step.c > 0 else government.regime_set_on
-        government.leader_born = int(step.y) if step.y > 0.0 else government.leader_born
-    else:
-        log_event(world, kinds.E_LEADER_LEFT, who=step.a, subject=event, detail=step.b, value=amount)
 
 
 @rule

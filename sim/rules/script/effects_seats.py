@@ -31,13 +31,15 @@ TO_BE_DRAWN = 0
 
 
 @rule
-def change_seat(world, setting, step):
+def change_seat(world, setting, step, event):
     """Dispatch a membership effect. Do nothing if the state or the organisation does not exist yet."""
     state, organisation = step.a, step.b
     if world.states[state].present == 0 or world.organisations[organisation].present == 0:
         return
     if is_member(world, organisation, state):
         change_membership(world, step)
+        if step.op == LEAVE and event >= 0 and setting.recorded[event].is_added == 1:
+            world.governments[state].taken_out_on = world.now[0].day
     elif step.op == SIGN:
         set_status(world, organisation, state, kinds.SIGNATORY, kinds.E_SIGNED)
         world.seats[organisation, state].ratify_on = TO_BE_DRAWN

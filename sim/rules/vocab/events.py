@@ -917,6 +917,15 @@ E_TROOPS_STAY = event(
     "troops stay", "forces",
     "{who} keeps {troops|0} troops in {whom|an allied country} on its own, without a mandate",
 )
+E_ALARMED = event(  # `subject` is the victim
+    "neighbour alarmed", "diplomacy",
+    "{who} {who:sg=draws|pl=draw} back from {whom|a stronger power}[, alarmed by {alarm}]",
+    detail="alarm",
+)
+E_EXIT_RESENTED = event(
+    "exit resented", "diplomacy",
+    "{who} resents the exit of {whom|a member} from {organisation|its alliance}, and their relations cool",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

@@ -17,20 +17,41 @@ NO_LOSS, BY_OVERTHROW, BY_COUP, BY_ELECTION, BY_DEFEAT = range(5)
 
 ATTACK_MOTIVES = (
     "habit", "reach", "rank", "enmity", "stakes", "prospects", "feud", "peace", "restraint", "spillover", "opening", "deterrence",
-    "estrangement",
+    "estrangement", "character",
 )  # fmt: skip
 """The named terms whose sum is the log-odds of an attack."""
 HABIT, REACH, RANK, ENMITY, STAKES, PROSPECTS, FEUD, PEACE, RESTRAINT, SPILLOVER, OPENING, DETERRENCE, ESTRANGEMENT = range(13)
+CHARACTER = 13
 
-HOME_CAUSES = ("none", "regime", "half_democracy", "poverty", "recession", "conflict", "precedent", "discontent", "disorder")
+HOME_CAUSES = (
+    "none", "regime", "half_democracy", "poverty", "recession", "conflict", "precedent", "discontent", "disorder", "imposition",
+)  # fmt: skip
 """What raises the chance of an uprising, a rising or a coup most: the type of regime, its being half democratic, low income,
-falling income, an armed conflict, earlier such events, lost legitimacy or lost stability."""
+falling income, an armed conflict, earlier such events, lost legitimacy, lost stability, or a government that another state has
+imposed."""
 NO_CAUSE, OF_REGIME, OF_HALF_DEMOCRACY, OF_POVERTY, OF_RECESSION, OF_CONFLICT, OF_PRECEDENT, OF_DISCONTENT, OF_DISORDER = range(9)
+OF_IMPOSITION = 9
 
-COURSE_CHANGES = ("none", "regime", "fall", "no_fall", "turn", "patron")
+COURSE_CHANGES = ("none", "regime", "fall", "no_fall", "turn", "patron", "character")
 """Why a state leaves its recorded course: it has another kind of regime, its government falls, one that fell in the record does
-not, it turns between the patrons, or a patron on which it depends has left its own."""
-SAME_COURSE, OTHER_REGIME, UNRECORDED_FALL, MISSED_FALL, TURNED, PATRON_CHANGED = range(6)
+not, it turns between the patrons, a patron on which it depends has left its own, or its government has a character."""
+SAME_COURSE, OTHER_REGIME, UNRECORDED_FALL, MISSED_FALL, TURNED, PATRON_CHANGED, OTHER_CHARACTER = range(7)
+
+CHARACTERS = ("none", "liberal", "loyalist", "nationalist", "hawk")
+"""How a government differs from the recorded one."""
+NO_CHARACTER, LIBERAL, LOYALIST, NATIONALIST, HAWK = range(5)
+HARDNESS = (0.0, -1.0, 0.0, 0.5, 1.0)
+"""Each character's readiness to use force and pressure. An assumption, like the next three."""
+TURN = (0.0, 1.0, -0.5, 0.0, 0.0)
+"""Each character's turn to the second patron. For a patron, it is the turn to its rival."""
+HAWKISH_PATRON = -1.0
+"""The turn of a hawk that rules a patron."""
+LOYALTY = (0.0, -0.5, 1.0, -1.0, 0.0)
+"""Each character's wish for the organisation in focus."""
+
+ALARMS = ("none", "war", "annexation", "imposition")
+"""What alarms a state's neighbours: it begins a war, absorbs another state, or imposes a government on one."""
+NO_ALARM, OF_WAR, OF_ANNEXATION, OF_CONQUEST = range(4)
 
 SETTLEMENT_REASONS = ("none", "government", "defeat", "mediation")
 """Why a dispute ends: one side has a new government, a war has decided it, or a clash was ended by mediation."""

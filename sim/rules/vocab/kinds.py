@@ -422,6 +422,7 @@ DETAILS = {
     "cause": history.HOME_CAUSES,
     "course": history.COURSE_CHANGES,
     "alienation": history.ALIENATIONS,
+    "alarm": history.ALARMS,
     "term": deals.TERMS,
     "case": ("none", *law.CASES),
     "vote_term": ("none", *VOTE_TERMS),

@@ -108,4 +108,8 @@ T_PROMISES = motive(
     "promises", "handshake", "its promise", "it has been won over", "the other side has won it over",
     carries_over=True,
 )
+T_CHARACTER = motive(
+    "character", "crown", "its government's character", "its government is inclined to help", "its government goes its own way",
+    carries_over=True,
+)
 # fmt: on

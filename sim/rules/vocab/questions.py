@@ -8,7 +8,7 @@ _OWN = (
     "overstretch", "opinion", "leadership", "enemy", "interest", "case_by_case", "promises", "relations", "boldness", "strength",
     "deterrence", "dependence_on_leader", "threat", "rivalry_with_leader", "base", "reach", "rank", "enmity", "stakes",
     "prospects", "feud", "peace", "restraint", "spillover", "opening", "estrangement", "turn", "decline",
-    "sovereignty", "legality", "entrapment",
+    "sovereignty", "legality", "entrapment", "character",
 )  # fmt: skip
 MOTIVES = tuple(dict.fromkeys((*_OWN, *(one.listed_as for one in VOTE_MOTIVES))))
 """The named terms of decisions other than votes and offers, which have their own (`kinds.VOTE_TERMS`, `deals.MOTIVES`)."""
@@ -19,7 +19,7 @@ MOTIVES = tuple(dict.fromkeys((*_OWN, *(one.listed_as for one in VOTE_MOTIVES)))
     RIVALRY_WITH_LEADER, BASE, REACH,
 ) = range(33)  # fmt: skip
 """The motives of an attack from `REACH` to "opening" are in the order of `history.ATTACK_MOTIVES`."""
-PROSPECTS = MOTIVES.index("prospects")
+PROSPECTS, CHARACTER = MOTIVES.index("prospects"), MOTIVES.index("character")
 ESTRANGEMENT, TURN, DECLINE = range(42, 45)
 OF_VOTE_TERM = tuple(MOTIVES.index(one.listed_as) for one in VOTE_MOTIVES)
 """The motive under which a contribution, or a patron's own help, lists each term that it takes over from the vote."""

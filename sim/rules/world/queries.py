@@ -114,7 +114,10 @@ def allied(world, first, second):
 
 @rule
 def appeal_organisation(world, state):
-    """Return the organisation that protects a state: the focus organisation, else another alliance, else a union, else -1."""
+    """Return the organisation that protects a state: the focus organisation, else another alliance, else a union, else -1.
+
+    A state that has defected from a patron does not turn to a union which that patron leads.
+    """
     focus = world.now[0].focus
     if is_member(world, focus, state) and in_force(world, focus) and not is_dormant(world, focus):
         return focus
@@ -124,7 +127,9 @@ def appeal_organisation(world, state):
             if world.organisations[organisation].kind == kinds.ALLIANCE:
                 return organisation
             if union < 0 and world.organisations[organisation].kind == kinds.UNION:
-                union = organisation
+                leading = world.organisations[organisation].leading
+                if leading < 0 or world.governments[state].defected_from != world.states[leading].number:
+                    union = organisation
     return union
 
 

@@ -560,6 +560,7 @@ class VoteRow:
     term_anticipation: float
     term_interest: float
     term_promises: float
+    term_character: float
 
 
 class DecisionRow:
@@ -766,6 +767,7 @@ class RulingVoteRow:
     term_anticipation: float
     term_interest: float
     term_promises: float
+    term_character: float
 
 
 class ChronicleRow:
@@ -970,6 +972,15 @@ class GovernmentRow:
     usual_stability: float
     lost_on: int
     lost_by: int
+    character: int
+    applied_turn: float
+    regime_left: int
+    hardness: float
+    turn: float
+    loyalty: float
+    appeals_ended_on: int
+    taken_out_on: int
+    defected_from: int
 
 
 class FeudRow:
@@ -1010,6 +1021,7 @@ class SituationRow:
     defeat: float
     turmoil: float
     estrangement: float
+    hardness: float
     allies_share: float
     belief: float
 
@@ -2114,6 +2126,15 @@ class ParameterRow:
     habituation_rate: float
     course_tolerance: float
     course_contagion: float
+    character_force: float
+    character_turn: float
+    character_tie: float
+    character_vote: float
+    character_appeal: float
+    seat_review_rate: float
+    alarm_affinity: float
+    exit_resentment: float
+    imposed_rising: float
     tie_turn: float
     tie_decline: float
     stakes_power_share: float
@@ -2714,6 +2735,7 @@ class RecordedRow:
     is_fall: int
     regime: int
     in_record: int
+    is_added: int
     sequel_of: int
     has_balance: int
     defenders: float

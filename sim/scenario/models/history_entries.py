@@ -100,6 +100,10 @@ class ReferenceEntry(Strict):
     changes: dict[Identifier, RecordedChangeEntry] = Field(
         default_factory=dict, description="the events that change a leader, or shift an affinity or a dependence for good"
     )
+    script: list[Identifier] | None = Field(
+        None,
+        description="its own events that open a crisis, change a leader, or take a state out of an organisation or the world",
+    )
     events: dict[Identifier, Share] = Field(default_factory=dict, description="the chance of each conditioned event's risk")
     balances: dict[Identifier, BalanceEntry] = Field(
         default_factory=dict, description="the forces in each conditioned event's crisis; its recorded end holds only near them"

@@ -342,7 +342,7 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3, 4, 5, 6, 7] = Field(
+    format: Literal[2, 3, 4, 5, 6, 7, 8] = Field(
         description="version of this file format: write 7. Older files still load, and `article4 upgrade` rewrites them"
     )
     id: Identifier = Field(description="with `extends`, by default the name of the file or folder")

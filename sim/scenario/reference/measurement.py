@@ -15,7 +15,7 @@ from sim.rules.vocab import history
 from sim.rules.world.layout import Setting
 from sim.rules.world.uncertainty import VALUE
 from sim.scenario.models.history_entries import ReferenceEntry
-from sim.scenario.recorded_changes import changes_of
+from sim.scenario.recorded_changes import changes_of, deeds_of
 from sim.scenario.reference.protocols import BuiltScenario
 from sim.scenario.reference.record_replay import RecordStart, Replay, Subject, replay_record
 from sim.scenario.tables.history import fill_governments, fill_history
@@ -77,6 +77,7 @@ def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None
         "since": span.first,
         "until": until,
         "regimes": {state: history.REGIMES[regime] for state, regime in zip(names.states, regimes, strict=True)},
+        "script": deeds_of(start.setting, names),
         "changes": {name: change for name, change in changes_of(start.setting, names).items() if fired[names.event(name)]},
         "events": {names.events[event]: _rounded(np.nanquantile(events[event], QUANTILE), np.floor) for event in weighed},
         "balances": {
@@ -172,6 +173,7 @@ def reference_yaml(reference: ReferenceEntry, command: str) -> str:
     for name, change in reference.changes.items():
         parts = [f"regime: {change.regime}"] * bool(change.regime) + [f"shifts: {number(change.shifts)}"] * bool(change.shifts)
         lines.append(f'    "{name}": {{{", ".join(parts)}}}')
+    lines += [] if reference.script is None else ["  script: " + json.dumps(reference.script)]
     lines.append("  balances:" if reference.balances else "  balances: {}")
     lines += [f'    "{name}": {flow(one.model_dump(exclude_defaults=True))}' for name, one in reference.balances.items()]
     chances = ("events", "force", "war", "fall", "rising", "coup")

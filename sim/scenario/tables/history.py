@@ -12,7 +12,7 @@ from sim.scenario.models.effects.crises import bounds_of
 from sim.scenario.models.history_entries import ReferenceEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
-from sim.scenario.recorded_changes import changes_of, sequels_of
+from sim.scenario.recorded_changes import changes_of, deeds_of, sequels_of
 from sim.scenario.tables.law import LONG_AGO, NOBODY
 from sim.scenario.validation.risks import (
     PAIR_SERIES,
@@ -87,6 +87,7 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
         if (change := leader_change(event)) is not None:
             entry = recorded[names.event(name)]
             entry.leader_of, entry.is_fall = names.state(change.state), change.how in ("ousted", "deposed")
+    _fill_added(setting, scenario, names)
     if scenario.history != "living":
         return
     row.mode, row.first_year, row.is_outdated = history.LIVING, scenario.span.first.year, is_outdated(scenario)
@@ -108,6 +109,16 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
     if reference is not None and has_usable_reference(scenario):
         _fill_inputs(setting, reference, names)
     _fill_consequences(setting, scenario, names)
+
+
+def _fill_added(setting: Setting, scenario: Scenario, names: Names) -> None:
+    """Mark the deeds that the scenario of the reference lacks. A scripted scenario without a reference has no record to keep."""
+    if scenario.reference is not None:
+        own = scenario.reference.script  # a reference of an earlier release does not say
+    else:
+        own = None if scenario.history == "living" else []
+    for name in set(deeds_of(setting, names)).difference(own) if own is not None else ():
+        setting.recorded["is_added"][names.event(name)] = 1
 
 
 def _fill_record(setting: Setting, scenario: Scenario, names: Names) -> None:

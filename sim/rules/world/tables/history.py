@@ -1,6 +1,6 @@
 """The tables of living history. Those sized `f`, `o` or `y` have a single row in a scenario that does not opt in."""
 
-from sim.rules.world.fields import UNIT, Table, day, flag, index, integer, real
+from sim.rules.world.fields import UNIT, Table, day, flag, identity, index, integer, real
 from sim.rules.world.tables.polity import CONTINGENTS, CRISES, DEPLOYMENTS, PROPOSALS, VOTES
 
 HEAT = "earlier years with {}, each counting half as much every five years"
@@ -41,6 +41,19 @@ GOVERNMENTS = Table(
         real("usual_stability", "index", UNIT, "the same for stability"),
         integer("lost_on", "0..", "day on which a government last lost office against its will; 0 for never", "day"),
         integer("lost_by", "0..4", "how it did (`history.LOSSES`)"),
+        integer("character", "0..4", "how its government is stated to differ from the recorded one (`history.CHARACTERS`)"),
+        real("applied_turn", "index", "", "what characters have added to its affinity with the second patron"),
+        integer("regime_left", "0..6", "the regime that the record had when it left its course; 0 before"),
+        real("hardness", "index", "-1..1", "how much readier than the recorded one its government is to use force and pressure"),
+        real(
+            "turn", "index", "-2..2", "how much nearer to the second patron it stands than on record; for a patron, to its rival"
+        ),
+        real("loyalty", "index", "-1..1", "how much more than the recorded one its government wants the organisation in focus"),
+        integer(
+            "appeals_ended_on", "0..", "last day on which a fall that the record lacks ended its appeals; 0 for never", "day"
+        ),
+        integer("taken_out_on", "0..", "last day on which an added event took it out of an organisation; 0 for never", "day"),
+        identity("defected_from", "`number` of the patron that has resented its exit; 0 for none"),
     ),
 )
 
@@ -90,6 +103,7 @@ SITUATION = Table(
         real("defeat", "index", UNIT, "how much a lost war still weighs on the attacker"),
         real("turmoil", "", UNIT, "whether the target has one, or its government fell within two years"),
         real("estrangement", "index", UNIT, "how much the attacker, if it is a patron, resents the target's turn to its rival"),
+        real("hardness", "index", "-1..1", "the hardness of the attacker's character"),
         real("allies_share", "share", UNIT, "the share of the target's allies in the strength of all involved"),
         real("belief", "probability", UNIT, "the attacker's belief that those allies would send troops"),
     ),
@@ -128,6 +142,7 @@ RECORDED = Table(
         flag("is_fall", "whether that leader is overthrown"),
         integer("regime", "0..6", "the regime that the event brings in the record; 0 for no change"),
         flag("in_record", "whether its changes of leader and its lasting shifts are those of the record"),
+        flag("is_added", "whether the scenario that the reference describes lacks the event, which is then an author's change"),
         index("sequel_of", "the recorded war, or sequel of one, with which it moves to another date"),
         flag("has_balance", "whether the reference has measured the balance of forces in its crisis"),
         real("defenders", "persons", "0..", "the median of `events.defenders` in the unchanged scenario"),

@@ -264,6 +264,7 @@ REGISTER = (
         for field in ("troops", "ground_lost", "ground_taken", "army_lost", "deaths")
     ),
     Quantity("fight_soldiers_lost", SETBACKS, (STATE,)),
+    *(Quantity(name, GOVERNMENTS, (STATE,)) for name in ("hardness", "turn", "loyalty")),
 )  # fmt: skip
 """All stored quantities."""
 

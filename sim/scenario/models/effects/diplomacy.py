@@ -133,19 +133,23 @@ class Leader(EffectBody):
         None, description="how the predecessor left; after `ousted` or `deposed` living history makes another fall likelier"
     )
     regime: Regime | None = Field(None, description="the new type of regime, if it changes")
+    character: Literal[history.CHARACTERS[1:]] | None = Field(  # type: ignore[valid-type]
+        None,
+        description="how the new government differs from the recorded one; an heir keeps it, and a fall or lost election ends it",
+    )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     name: Text | None = Field(None, description="the leader's name, for the chronicle, the article and the screens")
     term: Term = Field(1, description="which term of the leader begins, for a democracy's term limit")
 
     def encode(self, encoder: Encoder) -> None:
-        """Emit one row, and another for a later term."""
+        """Emit one row, and another for a later term or a character."""
         how, regime = kinds.EXITS.index(self.how or "none"), history.REGIMES.index(self.regime or "none")
         born = date(self.born, 7, 1).toordinal() if self.born else 0
         encoder.add(
             self.op, encoder.state(self.state, "state"), how, regime, encoder.amount(self.stability, "stability", -1.0, 1.0), born
         )
-        if self.term > 1:
-            encoder.add(opcodes.MORE, self.term)
+        if self.term > 1 or self.character is not None:
+            encoder.add(opcodes.MORE, self.term, history.CHARACTERS.index(self.character or "none"))
 
 
 def describe_settle(reader: Reader, row: Instruction, more: Instruction) -> str:

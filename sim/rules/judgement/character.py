@@ -1,0 +1,36 @@
+"""What a government's stated character adds to its decisions in the alliance. Without one, every term is 0."""
+
+from sim.rules.compiler import always_inlined, rule
+from sim.rules.judgement.terms import is_troops
+from sim.rules.vocab import history, kinds
+from sim.rules.world.row_types import ProposalRow, SettingRows, WorldRows
+
+
+@always_inlined
+@rule
+def loyalty_to(world: WorldRows, organisation: int, state: int) -> float:
+    """Return the loyalty of a government's character, from -1 to 1. It concerns only the organisation in focus."""
+    return history.LOYALTY[world.governments[state].character] if organisation == world.now[0].focus else 0.0
+
+
+@always_inlined
+@rule
+def character_term(world: WorldRows, setting: SettingRows, proposal: ProposalRow, voter: int, state: int, served: float) -> float:
+    """Return a vote's term: loyalty backs whatever serves another `state`, and hardness backs troops for it."""
+    p, character = setting.parameters[0], world.governments[voter].character
+    if character == history.NO_CHARACTER or state < 0 or state == voter or proposal.proposer == voter:
+        return 0.0
+    hardness = history.HARDNESS[character] if is_troops(proposal.instrument) else 0.0
+    return (p.character_vote * loyalty_to(world, proposal.organisation, voter) + p.character_force * hardness) * served
+
+
+@rule
+def is_under_review(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
+    """Return whether a new government's character inclines it to freeze or to resume its membership, and it has not moved yet."""
+    seat, since = world.seats[organisation, state], world.states[state].leader_since
+    loyalty = loyalty_to(world, organisation, state)
+    if loyalty == 0.0 or seat.moved_on > since or world.now[0].day - since >= setting.parameters[0].occasion_days:
+        return False
+    if loyalty < 0.0:
+        return move == kinds.FREEZE and seat.status == kinds.MEMBER
+    return move == kinds.UNFREEZE and seat.status == kinds.FROZEN
