@@ -1,6 +1,6 @@
 """`article4 run`: run one simulation and print its chronicle."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date
 from itertools import chain
 from typing import TYPE_CHECKING, Annotated
@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT
+from sim.cli.new_lines import LEGEND, marked, parent_of
 from sim.cli.options import (
     AgentsOption,
     Crises,
@@ -27,6 +28,7 @@ from sim.experiments.drivers.options import day_within, recorded_until
 from sim.utils.language.translation import languages, names_in, translate
 
 if TYPE_CHECKING:
+    from sim.narration.chronicle import Line
     from sim.rules.engine.run import Drained, Run
     from sim.scenario.build import Start
     from sim.scenario.models.name_index import Names
@@ -84,13 +86,18 @@ def command(
         parts = chain([past], parts)
         if not quiet:
             print_notice(describe_replay(run.day, last, seed))
+    carried: Collection[Line] | None = None
     if quiet:
         for _ in parts:
             pass
     elif as_json or everything:
         show_steps(parts, start, seed, as_json, everything, "en" if as_json else language)
     else:
-        show_chronicle(parts, start, seed, last, language)
+        parent = None if as_recorded else parent_of(scenario, start, overrides, crises, uncertain, agents)
+        if parent is not None:
+            carried = carried_over(parent, seed, last, language)
+        for line in chronicle_lines(parts, start, seed, last, language):
+            show_line(marked(line, carried))
     if run.fault is not None:
         print_notice(f"error: the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
         return FAULT
@@ -98,6 +105,8 @@ def command(
     ending = ending_of(start, run) if last == start.scenario.span.last.toordinal() else None
     if ending is not None and not (as_json or quiet):
         show_ending(start, ending, language)
+    if carried is not None:
+        print_notice(translate(LEGEND, language))
     if as_json:
         write_json({"seed": seed, "digest": digest, **({"ending": ending} if ending else {})})
     elif quiet:
@@ -148,16 +157,21 @@ def translated_names(start: "Start", language: str) -> "Names":
     return start.names if language == start.names.language else start.names.in_language(language, names_in(language))
 
 
-def show_chronicle(parts: "Iterable[Drained]", start: "Start", seed: int, last_day: int, language: str) -> None:
-    """Print the readable chronicle, with related events on one line and each year's routine on another."""
+def carried_over(parent: "Start", seed: int, last_day: int, language: str) -> "set[Line]":
+    """Return the lines of the parent's run with the same seed. Chance is keyed by the event, so only the change differs."""
+    from sim.rules.engine.run import Run
+
+    return set(chronicle_lines(parts_until(Run(parent, seed), last_day + 1), parent, seed, last_day, language))
+
+
+def chronicle_lines(parts: "Iterable[Drained]", start: "Start", seed: int, last_day: int, language: str) -> "Iterator[Line]":
+    """Yield the readable chronicle, with related events on one line and each year's routine on another."""
     from sim.narration.short_chronicle import ShortChronicler
 
     chronicler = ShortChronicler(start, translated_names(start, language), language, seed, last_day)
     for part in parts:
-        for line in chronicler.tell(part.events, part.rulings):
-            show_line(str(line))
-    for line in chronicler.rest():
-        show_line(str(line))
+        yield from chronicler.tell(part.events, part.rulings)
+    yield from chronicler.rest()
 
 
 def show_steps(parts: "Iterable[Drained]", start: "Start", seed: int, as_json: bool, everything: bool, language: str) -> None:

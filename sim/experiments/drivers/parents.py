@@ -1,31 +1,23 @@
 """Run the parent of a what-if that adds no crisis on some of its seeds, so that its batch can say what the change changes."""
 
 import warnings
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
 from sim.experiments.batch.answers.batch import batch_answer
-from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import file_digest
 from sim.experiments.batch.layout import AGAINST_PARENT, CARD
 from sim.experiments.batch.request import FORMAT, json_text
 from sim.experiments.comparison.batch_answer import stored_comparison
 from sim.experiments.drivers.agents import Agents, with_agents
-from sim.experiments.drivers.batches import PlannedBatch, follow_record
+from sim.experiments.drivers.batches import PlannedBatch
 from sim.experiments.drivers.display import Display
-from sim.experiments.drivers.periods import aligning_overrides
-from sim.scenario.load import load_for_runs
-from sim.scenario.reader.discovery import find, find_beside
-from sim.scenario.record.late_start import build_at_start
-from sim.scenario.start import Start
+from sim.experiments.drivers.parent_start import parent_start
 from sim.utils.atomic_files import write_atomically
 from sim.utils.input_warnings import InputWarning
 
 FEWEST_PAIRS, MOST_PAIRS, RUNS_A_PAIR = 100, 500, 10
 """A hundred pairs show a change of about 15 points. A pair costs three runs, and all chronicles are kept in memory."""
-MOST_DAYS_APART = 365
-"""A variant may begin a little before its parent, to tell how it diverges. Beyond a year, their counts do not compare."""
 
 
 def compare_batch_with_parent(
@@ -49,31 +41,12 @@ def compare_batch_with_parent(
     pairs = min(runs, MOST_PAIRS, max(FEWEST_PAIRS, runs // RUNS_A_PAIR))
     try:
         with warnings.catch_warnings(action="ignore", category=InputWarning):  # the variant has shown them
-            parent = with_agents(_parent_of(world, name, batch), agents)[0]
+            asked = batch.request
+            start = parent_start(world, name, batch.start, asked.overrides, asked.crises, asked.uncertain, asked.since)
+            parent = with_agents(start, agents)[0]
         stored = compare_with_parent(parent, batch.start, folder, summary, pairs)
         content = {"format": FORMAT, "card": file_digest(folder / CARD), **stored}
         write_atomically(folder / AGAINST_PARENT, json_text(content).encode())
     except Exception as error:  # whatever the parent or the user's agents raise, the results are complete and must be shown
         cause = str(error).strip().partition("\n")[0] or type(error).__name__
         display.warn(f"warning: the answer does not say what the change causes, because {name} could not be run: {cause}")
-
-
-def _parent_of(world: str, name: str, batch: PlannedBatch) -> Start:
-    """Return the parent with a batch's options, period and neighbours. Overrides are part of the change, so it has none.
-
-    Raises:
-        ScenarioError: It cannot be loaded.
-        BatchError: It cannot cover the batch's period.
-    """
-    request, last = batch.request, batch.start.scenario.span.last
-    parent = str(find_beside(name, find(world)) or name)
-    more, own = aligning_overrides([(parent, ()), (world, request.overrides)])
-    loaded = load_for_runs(parent, more)
-    start = build_at_start(loaded, crises=request.crises, uncertain=request.uncertain)
-    gap = abs((start.scenario.first_day - batch.start.scenario.first_day).days)
-    if own or gap > MOST_DAYS_APART or start.scenario.span.last < last:
-        raise BatchError("it covers other years")
-    start = start if request.since is None else follow_record(start, parent, request.since)
-    space = start.space.fork()
-    space.world.now["last_day"] = last.toordinal()  # the variant may end earlier
-    return replace(start, space=space)
