@@ -1,0 +1,140 @@
+"""Others answer a war, a conquest, a defection or a fall that the record lacks, and no world answers its own script."""
+
+from functools import cache
+
+import numpy as np
+import pytest
+from rules.living_history.variants import Variants
+
+from sim.narration.chronicle import Chronicler
+from sim.rules.compiler import call
+from sim.rules.engine.run import Run
+from sim.rules.living_history.governments import chance_at_home
+from sim.rules.vocab import history, kinds, theatre
+from sim.rules.world.queries import appeal_organisation
+from sim.scenario.build import build
+from sim.scenario.load import load
+
+pytestmark = pytest.mark.extended
+
+SEEDS = range(1, 13)
+REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED)
+
+
+def leave(organisation, *states):
+    return [{"leave": {"organisation": organisation, "state": state}} for state in states]
+
+
+@cache
+def variants():
+    return Variants(
+        "real-timeline",
+        {
+            "annexation": ("2019-12-08", {"merge": {"state": "BLR", "into": "RUS"}}),
+            "war": ("2016-03-02", {"war": {"from": "KAZ", "on": "KGZ", "intensity": 0.8}}),
+            "conquest": ("2022-03-10", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "government_fallen"}}),
+            "exit": ("2016-03-02", *leave("CSTO", "KAZ")),
+            "dissolution": ("1995-01-02", *leave("NATO", "TUR", "DEU", "FRA", "GBR", "USA")),
+            "coup": ("2022-01-05", {"leader": {"state": "KAZ", "how": "deposed"}}),
+            "new leader": ("2022-01-05", {"leader": {"state": "KAZ"}}),
+            "heir": ("2022-01-05", {"leader": {"state": "KAZ", "how": "died"}}),
+            "late coup": ("2022-01-09", {"leader": {"state": "KAZ", "how": "deposed"}}),
+        },
+    )
+
+
+def affinity(run, first, second):
+    return run.space.world.pairs["affinity"][variants().names.state(first), variants().names.state(second)]
+
+
+def lines_of(rows, words):
+    chronicler = Chronicler(variants().start.scenario, variants().names)
+    return [line.text for line in (*chronicler.tell(rows.view(np.recarray), ()), *chronicler.rest()) if words in line.text]
+
+
+@pytest.mark.parametrize(
+    ("key", "until", "alarmed", "actor", "loss", "cause"),
+    [
+        ("annexation", "2019-12-10", "KAZ", "RUS", 0.2, "its absorption of Belarus"),
+        ("war", "2016-03-04", "TJK", "KAZ", 0.1, "its attack on Kyrgyzstan"),
+        ("conquest", "2022-03-12", "MDA", "RUS", 0.2, "the government that it has imposed on Ukraine"),
+    ],
+)
+def test_weaker_neighbours_draw_back_and_one_line_says_why(key, until, alarmed, actor, loss, cause):
+    (before, _), (after, rows) = (variants().run(keys, 2, until) for keys in ([], [key]))
+    assert affinity(before, alarmed, actor) - affinity(after, alarmed, actor) == pytest.approx(loss, abs=0.01)
+    for unmoved in ("CHN", "SRB"):  # a great power next door, and a small state far away
+        assert affinity(after, unmoved, actor) == pytest.approx(affinity(before, unmoved, actor))
+    (line,) = lines_of(rows[rows["kind"] == kinds.E_ALARMED], "back from")
+    assert line.endswith(f"alarmed by {cause}")
+
+
+def test_alarm_breeds_no_wars_and_ends_no_course():
+    def count(**parameters):
+        rows = np.concatenate([variants().run(["annexation"], seed, "2024-12-31", **parameters)[1] for seed in SEEDS])
+        wars = (rows["kind"] == kinds.E_CRISIS_OPENED) & (rows["detail"] == kinds.AGGRESSION)
+        return wars.sum(), (rows["kind"] == kinds.E_COURSE_LEFT).sum()
+
+    alarmed, placebo = count(), count(alarm_affinity=0.0)
+    assert alarmed[0] <= placebo[0] + 1 and alarmed[1] <= placebo[1] + 1
+
+
+def test_an_imposed_government_faces_resistance_that_fades():
+    def odds_ratio(until):
+        run, _ = variants().run(["conquest"], 2, until, imposed_rising=0.0)
+        world, ukraine = run.space.world, variants().names.state("UKR")
+        imposed = call(chance_at_home, world, run.setting, ukraine, history.RISING)
+        world.states["victors_sponsor"][ukraine] = 0
+        own = call(chance_at_home, world, run.setting, ukraine, history.RISING)
+        return imposed / (1 - imposed) / (own / (1 - own))
+
+    assert odds_ratio("2022-03-12") == pytest.approx(5.0, rel=0.02) and 1.5 < odds_ratio("2024-03-12") < 4.0
+
+
+def test_a_patron_resents_an_exit_and_the_defector_does_not_ask_its_union():
+    (before, _), (after, rows) = (variants().run(keys, 2, "2016-03-04") for keys in ([], ["exit"]))
+    assert affinity(before, "KAZ", "RUS") - affinity(after, "KAZ", "RUS") == pytest.approx(0.3, abs=0.02)
+    assert lines_of(rows[rows["kind"] == kinds.E_EXIT_RESENTED], "") == [
+        "Russia resents the exit of Kazakhstan from the CSTO, and their relations cool"
+    ]
+    assert call(appeal_organisation, after.space.world, variants().names.state("KAZ")) == -1
+
+
+def test_nobody_resents_a_dissolution():
+    assert not np.isin(variants().run(["dissolution"], 2, "1995-02-01")[1]["kind"], REACTIONS).any()
+
+
+@pytest.mark.parametrize(("key", "is_fall"), [("coup", True), ("new leader", True), ("heir", False)])
+def test_a_fall_ends_the_unrest_and_the_appeal(key, is_fall):
+    came = 0
+    for seed in SEEDS[:6]:
+        run, rows = variants().run([key], seed, "2022-01-20")
+        own = rows[(rows["day"] >= variants().start.scenario.events["kazakhstan_2022"].at.toordinal())]
+        outcomes = own["detail"][(own["kind"] == kinds.E_OUTCOME) & (own["who"] == variants().names.state("KAZ"))]
+        assert not is_fall or outcomes.tolist() == [theatre.GOVERNMENT_FALLEN]
+        assert ((own["kind"] == kinds.E_LEADER) & (own["who"] == variants().names.state("KAZ"))).sum() == 1 or not is_fall
+        came += (own["kind"] == kinds.E_ARRIVED).any()
+    assert came == 0 if is_fall else came >= 3
+
+
+def test_a_fall_sends_the_old_governments_guests_home():
+    def stages(keys):
+        forces = (variants().run(keys, seed, "2022-01-10")[0].space.world.deployments for seed in SEEDS[:6])
+        return {
+            int(one.stage) for table in forces for one in table if one.serial > 0 and one.host == variants().names.state("KAZ")
+        }
+
+    assert stages([]) <= {kinds.MOVING, kinds.IN_PLACE} and stages([])
+    assert stages(["late coup"]) <= {kinds.WITHDRAWING}
+
+
+@pytest.mark.parametrize("world", ["real-timeline", "preserved-ussr", "siberia"])
+def test_no_world_answers_its_own_script(world):
+    start = build(load(world))
+    assert not start.setting.recorded["is_added"].any()
+    for seed in SEEDS:
+        rows = Run(start, seed).finish()[0]
+        assert not (rows["kind"] == kinds.E_EXIT_RESENTED).any()
+        generated = rows[(rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0)]
+        alarms = rows[(rows["kind"] == kinds.E_ALARMED) & (rows["detail"] != history.OF_CONQUEST)]
+        assert set(alarms["day"]) <= set(generated["day"])
