@@ -15,7 +15,7 @@ from sim.scenario.models.schema import Scenario
 
 GOES = (kinds.E_NOTICE, kinds.E_NOT_RENEWED, kinds.E_SUSPENDED)
 """Kinds of event after which the motives of a member that goes are logged."""
-REQUIRED_COURSE = re.compile(r"on_course\(\s*([\w-]+)\s*\)")
+REQUIRED_COURSE = re.compile(r"\b(?:on_course|hardness|turn|loyalty)\(\s*([\w-]+)\s*\)")
 
 
 class CourseNote(NamedTuple):
@@ -48,12 +48,13 @@ class CourseNote(NamedTuple):
 
 
 def course_notes(rows: np.ndarray, names: Names) -> list[CourseNote]:
-    """Return the departures from the recorded course in a run's chronicle `rows`, in order."""
+    """Return the characters of governments and their departures from the recorded course in a run's chronicle `rows`."""
     notes = []
-    for row in rows[rows["kind"] == kinds.E_COURSE_LEFT]:
+    for row in rows[np.isin(rows["kind"], (kinds.E_CHARACTER, kinds.E_COURSE_LEFT))]:
         day, state = date.fromordinal(row["day"]), names.states[row["who"]]
         patron = names.states[row["whom"]] if row["whom"] >= 0 else None
-        notes.append(CourseNote(day, state, sentence(row, names), history.COURSE_CHANGES[row["detail"]], patron, {}))
+        reason = history.COURSE_CHANGES[history.OTHER_CHARACTER if row["kind"] == kinds.E_CHARACTER else row["detail"]]
+        notes.append(CourseNote(day, state, sentence(row, names), reason, patron, {}))
     return notes
 
 

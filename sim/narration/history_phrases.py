@@ -71,6 +71,7 @@ OF_LIVING_HISTORY = {
         "a government that fell in history has not fallen", "it has turned between the patrons", "its patron has changed course",
         "its government has another character",
     ), context="course"),
+    "character": translatable(("", "liberal", "loyalist", "nationalist", "hawkish"), context="character"),
     "alienation": translatable(("", "its turn from the leading power", "the leading power's decline"), context="alienation"),
     "regime": translatable((
         "", "a democratic government", "personal rule", "one-party rule", "a military government", "a monarchy",

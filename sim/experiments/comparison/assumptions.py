@@ -63,9 +63,20 @@ LINKS = (
     Link(("stakes_power_share",), ATTACKS),
     Link(("small_risings_from",), (history.RISING,), off=(0.999,)),
     Link(("rebels_to_rule",), (history.RISING,)),
+    Link(("character_force",), ATTACKS),
+    Link(("imposed_rising",), (history.RISING,)),
+    Link(("alarm_affinity",), kinds=(kinds.E_ALARMED,)),
+    Link(("exit_resentment",), kinds=(kinds.E_EXIT_RESENTED,)),
 )
 KINDS = sorted({kind for link in LINKS for kind in link.kinds})
-WITHOUT_SUBJECT = (kinds.E_REALIGNED, kinds.E_PRESSURE, kinds.E_COURSE_LEFT, kinds.E_ALIENATED)
+WITHOUT_SUBJECT = (
+    kinds.E_REALIGNED,
+    kinds.E_PRESSURE,
+    kinds.E_COURSE_LEFT,
+    kinds.E_ALIENATED,
+    kinds.E_ALARMED,
+    kinds.E_EXIT_RESENTED,
+)
 """The kinds whose rows do not say whether they were scripted."""
 
 

@@ -6,9 +6,10 @@ reads a government without one from its regime and its turn.
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.living_history.course import leave_course, note_turn, review_direction
-from sim.rules.vocab import history
+from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import clamp
 from sim.rules.world.alignment import is_patron
+from sim.rules.world.chronicle import log_event
 from sim.rules.world.lasting import shift_affinity_for_good
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -29,6 +30,7 @@ def give_character(world: WorldRows, setting: SettingRows, state: int, character
     """
     first, second, government = setting.history[0].first_patron, setting.history[0].second_patron, world.governments[state]
     government.character = character
+    log_event(world, kinds.E_CHARACTER, who=state, detail=character)
     if first >= 0 and second >= 0:
         wanted = history.HAWKISH_PATRON if character == history.HAWK and is_patron(setting, state) else history.TURN[character]
         turn = setting.parameters[0].character_turn * wanted - government.applied_turn

@@ -33,11 +33,14 @@ def unrecorded_chance(world: WorldRows, setting: SettingRows, chance: float, ref
 
 @rule
 def recorded_frequency(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
-    """Return the recorded crises that a state had ahead when it left its course, over the number that the model expected."""
+    """Return the recorded crises that a state had ahead when it left its course, over the number that the model expected.
+
+    The risk `FALL` counts falls, so an uprising that failed counts only as the share of uprisings that topple a government.
+    """
     since, recorded, expected = world.governments[state].left_course_on, 0.0, 0.0
     for event in range(setting.script.shape[0]):
         if setting.recorded[event].risk == risk and setting.recorded[event].first == state and setting.script[event].at > since:
-            recorded += 1.0
+            recorded += setting.parameters[0].protest_topples if setting.recorded[event].is_survived == 1 else 1.0
     for year in range(reference_year(setting, since), reference_year(setting, setting.history[0].record_until) + 1):
         expected += reference_at_home(setting, state, risk, year)
     return ratio(recorded, expected)

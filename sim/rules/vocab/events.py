@@ -926,6 +926,11 @@ E_EXIT_RESENTED = event(
     "exit resented", "diplomacy",
     "{who} resents the exit of {whom|a member} from {organisation|its alliance}, and their relations cool",
 )
+E_CHARACTER = event(
+    "character stated", "offices",
+    "the new government of {who} is {detail|like the old one}",
+    detail="character", is_quiet=True,
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

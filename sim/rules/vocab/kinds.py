@@ -423,6 +423,7 @@ DETAILS = {
     "course": history.COURSE_CHANGES,
     "alienation": history.ALIENATIONS,
     "alarm": history.ALARMS,
+    "character": history.CHARACTERS,
     "term": deals.TERMS,
     "case": ("none", *law.CASES),
     "vote_term": ("none", *VOTE_TERMS),

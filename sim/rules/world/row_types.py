@@ -2735,6 +2735,7 @@ class RecordedRow:
     is_fall: int
     regime: int
     in_record: int
+    is_survived: int
     is_added: int
     sequel_of: int
     has_balance: int

@@ -98,6 +98,8 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
         if event.occurs == "conditioned" and event.at is not None and (risk := risk_of(scenario, event)) is not None:
             entry.risk, entry.first, entry.second = risk.kind, names.state(risk.first), names.state(risk.second)
             entry.chance, entry.is_fall = chances.get(name, 0.0), entry.is_fall or risk.kind == history.FALL
+            if risk.kind == history.FALL and event.crisis is not None and entry.leader_of == NOBODY:
+                entry.is_survived = event.crisis.ends != "government_fallen"
             entry.on_territory = event.crisis is not None and event.crisis.treaty_territory
             if event.crisis is not None and event.crisis.target == risk.second:
                 entry.intensity, entry.clarity = bounds_of(event.crisis.intensity)[1], event.crisis.clarity

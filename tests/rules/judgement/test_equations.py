@@ -11,7 +11,8 @@ from sim.game.diplomacy.motion_view import MotionFork
 from sim.rules.compiler import call
 from sim.rules.engine.run import Run
 from sim.rules.judgement import appeal, contribution, membership, war_terms
-from sim.rules.vocab import kinds, law, theatre
+from sim.rules.judgement.character import is_under_review
+from sim.rules.vocab import history, kinds, law, theatre
 from sim.rules.world.alignment import decline, turn_from
 from sim.rules.world.queries import allied, is_member
 from sim.scenario.build import build
@@ -88,6 +89,9 @@ def facts_of(fork, voter):
         "lobbied": vote["lobbied"],
         "interest": vote["term_interest"] / (1 + p["vote_resolve"] * (voter == leader)),
         "promises": vote["term_promises"],
+        "loyalty": history.LOYALTY[world.governments["character"][voter]],
+        "hardness": history.HARDNESS[world.governments["character"][voter]],
+        "is_for_troops": motion["instrument"] in kinds.TROOPS,
     }
 
 
@@ -112,7 +116,10 @@ def votes_on_troops(scenario):
                 for row in run.space.world.proposals:
                     if row["serial"] > 0 and row["matter"] == kinds.USE_OF_FORCE and int(row["serial"]) not in seen:
                         seen.add(int(row["serial"]))
-                        yield event, MotionFork(run.space, run.setting, int(row["serial"]))
+                        space = run.space.fork()  # each state has each character in some vote
+                        states = np.arange(len(space.world.states))
+                        space.world.governments["character"] = (states + len(seen)) % len(history.CHARACTERS)
+                        yield event, MotionFork(space, run.setting, int(row["serial"]))
 
 
 def test_the_equations_of_the_manual_give_every_motive_of_a_vote():
@@ -182,6 +189,8 @@ def test_the_equations_of_the_manual_give_the_rates_of_freezing_and_leaving():
                 "promises": 0,
             }
             exec(EQUATIONS["membership"], values)
+            if call(is_under_review, world, setting, group, state, kinds.FREEZE):
+                values["freezing"] = values["seat_review_rate"] / (1 + math.exp(values["attachment"]))
             moves = (kinds.FREEZE, kinds.GIVE_NOTICE)
             rates = [call(membership.rate_of_move, world, setting, group, state, move) for move in moves]
             assert [values["freezing"], values["leaving"]] == pytest.approx(rates), (event, state)

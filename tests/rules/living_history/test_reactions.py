@@ -108,7 +108,7 @@ def test_nobody_resents_a_dissolution():
 def test_a_fall_ends_the_unrest_and_the_appeal(key, is_fall):
     came = 0
     for seed in SEEDS[:6]:
-        run, rows = variants().run([key], seed, "2022-01-20")
+        _, rows = variants().run([key], seed, "2022-01-20")
         own = rows[(rows["day"] >= variants().start.scenario.events["kazakhstan_2022"].at.toordinal())]
         outcomes = own["detail"][(own["kind"] == kinds.E_OUTCOME) & (own["who"] == variants().names.state("KAZ"))]
         assert not is_fall or outcomes.tolist() == [theatre.GOVERNMENT_FALLEN]

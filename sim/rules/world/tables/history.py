@@ -142,6 +142,7 @@ RECORDED = Table(
         flag("is_fall", "whether that leader is overthrown"),
         integer("regime", "0..6", "the regime that the event brings in the record; 0 for no change"),
         flag("in_record", "whether its changes of leader and its lasting shifts are those of the record"),
+        flag("is_survived", "whether it is an uprising that the government outlasts"),
         flag("is_added", "whether the scenario that the reference describes lacks the event, which is then an author's change"),
         index("sequel_of", "the recorded war, or sequel of one, with which it moves to another date"),
         flag("has_balance", "whether the reference has measured the balance of forces in its crisis"),
