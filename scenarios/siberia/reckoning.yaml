@@ -24,26 +24,26 @@ events:
               narrative: "{leader} kept Nicaragua from turning neutral by threatening to stop the rails for its railway"
               text: "Nicaragua stays, and resents it."
               if: "flag(railway-siberian) and not flag(railway-open)"
-              weight: 8
+              weight: "8 * (1 + 0.6 * hardness(SIB))"
               do: [{shift: {grievance: [NIC, SIB], by: 0.1}}]
             oil:
               title: "Promise another oil convoy"
               narrative: "{leader} kept Nicaragua from turning neutral with the promise of an extra oil convoy for a year"
               text: "For a year. Nicaragua will count the tankers."
               if: "supply(nicaragua-oil) >= 1"
-              weight: "2 + 2 * lift_free(SIB)"
+              weight: "(2 + 2 * lift_free(SIB)) * (1 + 0.8 * loyalty(SIB))"
               do: [{shift: {supply: nicaragua-oil, by: 1}}, {shift: {variable: politburo, by: -6}}]
             brigades:
               title: "Send brigades from the Songhua"
               narrative: "{leader} kept Nicaragua from turning neutral with two brigades taken from Manchuria"
               text: "Unless you have bought peace, expect war this autumn."
-              weight: "readiness(SIB) / 2"
+              weight: "readiness(SIB) / 2 * (1 + 0.9 * hardness(SIB))"
               do: [{shift: {variable: brigades-overseas, by: 2}}, {shift: {readiness: NIC, by: 0.1}}]
             refuse:
               title: "Offer nothing"
               narrative: "{leader} refused to outbid the South American Confederation for Nicaragua's loyalty"
               text: "Nicaragua will probably leave, and need no more of your oil."
-              weight: "max(0.1, (55 - variable(politburo)) / 30)"
+              weight: "max(0.1, (55 - variable(politburo)) / 30) * max(0.1, 1 - 3 * loyalty(SIB))"
               do: [{shift: {grievance_with: [NIC, CSTO], by: 0.3}}]
   managua-paid:
     after: managua-price
@@ -69,7 +69,7 @@ events:
               narrative: >-
                 Nicaragua, disappointed in Siberia, turned neutral in return for South American oil and a guarantee of its border
               text: "Siberia's soldiers, oil and rails all stop."
-              weight: "1 + 6 * grievance_with(NIC, CSTO)"
+              weight: "(1 + 6 * grievance_with(NIC, CSTO)) * (1 - 0.9 * loyalty(NIC))"
               do:
                 - leave: {organisation: CSTO, state: NIC}
                 - base: {base: garrison-rivas, state: close}
@@ -83,7 +83,7 @@ events:
               title: "Stay all the same"
               narrative: "Nicaragua stayed with Siberia although its price had not been paid"
               text: "Everybody has seen your bluff called."
-              weight: "dependence(NIC, SIB) / 2"
+              weight: "dependence(NIC, SIB) / 2 * (1 + 0.9 * loyalty(NIC))"
               do: [{shift: {legitimacy: NIC, by: -0.05}}]
 
   turbines-crack:
@@ -113,13 +113,13 @@ events:
               title: "Run the generators"
               narrative: "Cuba ran on army generators while the turbines at Cienfuegos were repaired"
               text: "For half a year you burn six more weeks' fuel each month."
-              weight: "stock(cuba-fuel) / 2"
+              weight: "stock(cuba-fuel) / 2 * (1 + 0.6 * hardness(CUB))"
               do: [{shift: {stock_use: cuba-fuel, by: 1.5}}]
             southern:
               title: "Take the southern turbines"
               narrative: "Cuba legalised other parties in return for South American turbines"
               text: "The lights stay on. One-party rule ends."
-              weight: "max(0.2, 0.4 + affinity(CUB, BRA))"
+              weight: "max(0.2, 0.4 + affinity(CUB, BRA)) * (1 - 0.9 * hardness(CUB))"
               do:
                 - {set: {flag: cuba-opened, to: true}}
                 - {shift: {legitimacy: CUB, by: 0.1}}
@@ -130,7 +130,7 @@ events:
               narrative: "Cuba kept its lights on with the fuel of the brigades at Nueva Gerona, and lost their command"
               text: "The lights stay on. Cuba loses the command."
               if: "variable(command-clause) == 1"
-              weight: 0.4
+              weight: "0.4 * (1 - 0.8 * loyalty(CUB))"
               do:
                 - {set: {variable: command-clause, to: 0}}
                 - {shift: {interoperability: CSTO, by: -0.08}}
@@ -168,13 +168,13 @@ events:
               title: "Promise a free election"
               narrative: "Cuba calmed the crowds in Santiago by legalising other parties"
               text: "The lights stay on. One-party rule ends."
-              weight: "max(0.2, 0.4 + affinity(CUB, BRA))"
+              weight: "max(0.2, 0.4 + affinity(CUB, BRA)) * max(0.1, 1 - 2 * hardness(CUB))"
               do: [{set: {flag: cuba-opened, to: true}}, {shift: {legitimacy: CUB, by: 0.1}}]
             rafts:
               title: "Let them take to the rafts"
               narrative: "Cuba let the discontented of Santiago sail for the Dominican Republic on rafts"
               text: "Your neighbours will not serve under a Cuban general."
-              weight: "max(0.2, 1 - affinity(CUB, DOM))"
+              weight: "max(0.2, 1 - affinity(CUB, DOM)) * (1 + 0.8 * hardness(CUB))"
               do: [{shift: {affinity: [CUB, DOM], by: -0.3}}, {shift: {grievance: [DOM, CUB], by: 0.2}}]
   general-withdrawn:
     title: "The rafts cost Cuba its command"
@@ -207,14 +207,14 @@ events:
               narrative: "the Dominican Republic called in its favours to keep the post of secretary general"
               text: "You keep the office, and nobody owes you anything."
               if: "debt(SIB, DOM) + debt(CUB, DOM) + debt(NIC, DOM) >= 0.75"
-              weight: 3
+              weight: "3 * (1 + 0.5 * loyalty(DOM))"
               do: [{set: {debt: [SIB, DOM], to: 0}}, {set: {debt: [CUB, DOM], to: 0}}, {set: {debt: [NIC, DOM], to: 0}}]
             cancel:
               title: "Cancel the southern contract"
               narrative: "the Dominican Republic gave up southern oil to keep the post of secretary general"
               text: "You keep the office, and queue for Siberian oil again."
               if: "stock_use(dominican-fuel) == 0 and not flag(subsidies-ended)"
-              weight: "affinity(DOM, SIB)"
+              weight: "affinity(DOM, SIB) * (1 + 0.8 * loyalty(DOM))"
               do:
                 - {set: {stock_use: dominican-fuel, to: 1}}
                 - {set: {supply: dominican-oil, to: 1}}
@@ -224,13 +224,13 @@ events:
               title: "Hand the office to Siberia"
               narrative: "the Dominican secretary general gave way to a Siberian"
               text: "Siberia owes you a favour."
-              weight: 1
+              weight: "1 - 0.4 * turn(DOM)"
               do: [{office: {organisation: CSTO, office: secretary, to: SIB}}, {shift: {debt: [SIB, DOM], by: 0.2}}]
             chair:
               title: "Leave it to the charter"
               narrative: "the Dominican secretary general resigned, and left the post to the state in the chair"
               text: "He resigns, and the state in the chair fills the post."
-              weight: 1
+              weight: "1 - 0.8 * loyalty(DOM)"
               do: [{vacancy: {organisation: CSTO, office: secretary}}, {shift: {grievance: [SIB, DOM], by: 0.1}}]
   haina-seized:
     title: "Pirates seize the oil terminal at Haina"
@@ -252,12 +252,12 @@ events:
               narrative: "Dominican troops starved out the pirates who had seized the oil terminal at Haina"
               text: "The veterans whom you brought home do it without a shot."
               if: "not formed(dominican-company)"
-              weight: 4
+              weight: "4 * (1 - 0.5 * hardness(DOM))"
             storm:
               title: "Send in the conscripts"
               narrative: "{leader} sent conscripts against the pirates who had seized the oil terminal at Haina"
               text: "You owe nobody. Expect soldiers to die."
-              weight: "1 + readiness(DOM)"
+              weight: "(1 + readiness(DOM)) * (1 + 0.8 * hardness(DOM))"
               do:
                 - crisis:
                     kind: insurgency
@@ -275,13 +275,13 @@ events:
               narrative: "Cuban marines cleared the pirates from Haina, and Cuba took the post of secretary general as its reward"
               text: "Cuba's price is the post of secretary general."
               if: "heads(DOM, CSTO) and member(CUB, CSTO)"
-              weight: "max(0, affinity(DOM, CUB))"
+              weight: "max(0, affinity(DOM, CUB)) * (1 + 0.8 * loyalty(DOM))"
               do: [{office: {organisation: CSTO, office: secretary, to: CUB}}]
             south:
               title: "Ask for the southern navy"
               narrative: "the Dominican Republic broke with Siberia to have the South American navy clear the pirates from Haina"
               text: "The Confederation's price is that you leave the alliance."
-              weight: "dependence(DOM, BRA) / 3"
+              weight: "dependence(DOM, BRA) / 3 * (1 + 0.4 * turn(DOM)) * (1 - 0.9 * loyalty(DOM))"
               do: [{leave: {organisation: CSTO, state: DOM}}, {shift: {dependence: [DOM, BRA], by: 0.15, lasting: true}}]
 
   arenal-seized:
@@ -308,7 +308,7 @@ events:
               title: "Call in southern marines"
               narrative: "Costa Rica called in South American marines to retake the Arenal dam, and gave them a station at Limón"
               text: "The dam is safe. Foreign troops stay at Limón."
-              weight: "max(0.1, affinity(CRI, BRA))"
+              weight: "max(0.1, affinity(CRI, BRA)) * (1 + 0.4 * turn(CRI))"
               do:
                 [{base: {base: limon-station, state: open}}, {shift: {stability: CRI, by: 0.05}},
                  {shift: {variable: nicoya-trust, by: -1}}]
@@ -316,13 +316,13 @@ events:
               title: "Send the police in"
               narrative: "Costa Rican police stormed the Arenal dam, and killed many of the raiders"
               text: "Nicoya will not forgive its dead."
-              weight: "stability(CRI) / 2"
+              weight: "stability(CRI) / 2 * max(0.1, 1 + 2 * hardness(CRI))"
               do: [{shift: {variable: nicoya-trust, by: -2}}, {shift: {legitimacy: CRI, by: 0.03}}]
             ransom:
               title: "Pay them to leave"
               narrative: "Costa Rica paid raiders from Nicoya to leave the Arenal dam"
               text: "They will be back, unless Nicoya comes to trust you."
-              weight: 1.5
+              weight: "1.5 * (1 - 0.8 * hardness(CRI))"
               do: [{shift: {legitimacy: CRI, by: -0.06}}]
 
   coffee-rust:
@@ -352,25 +352,25 @@ events:
               narrative: "Costa Rica repaid its debts with a levy on its own citizens, and stayed neutral"
               text: "You owe nobody, and spend the trust that you have earned."
               if: "legitimacy(CRI) >= 0.6"
-              weight: 6
+              weight: "6 * (1 - 0.5 * loyalty(CRI))"
               do: [{shift: {legitimacy: CRI, by: -0.1}}]
             lease:
               title: "Lease Limón to the creditors"
               narrative: "Costa Rica settled its debts by leasing a naval station at Limón to the South American Confederation"
               text: "You join nobody. Foreign troops stay at Limón."
               if: "not base_open(limon-station)"
-              weight: 3
+              weight: "3 * (1 + 0.4 * turn(CRI))"
               do: [{base: {base: limon-station, state: open}}]
             south:
               title: "Join the Confederation"
               narrative: "Costa Rica joined the South American Confederation to have its debts forgiven"
               text: "The debt is gone, and so is your neutrality."
-              weight: "max(0.1, affinity(CRI, BRA))"
+              weight: "max(0.1, affinity(CRI, BRA)) * (1 + 0.4 * turn(CRI))"
               do: [{sign: {organisation: SAC, states: [CRI]}}]
             north:
               title: "Join Siberia"
               narrative: "Costa Rica signed Siberia's treaty in return for the gold to pay its debts"
               text: "Siberian gold pays the banks. Your neutrality is gone."
               if: "fact(alliance) and member(SIB, CSTO)"
-              weight: "max(0, affinity(CRI, SIB))"
+              weight: "max(0, affinity(CRI, SIB)) * max(0.1, 1 + 2 * loyalty(CRI))"
               do: [{sign: {organisation: CSTO, states: [CRI]}}, {shift: {dependence: [CRI, SIB], by: 0.3, lasting: true}}]
