@@ -15,7 +15,7 @@ clauses:
         title: "each member commands its own troops"
       cuban:
         title: "a Cuban general commands the joint force"
-        if: "member(CUB, CSTO)"
+        if: "fact(cuba-active)"
         interests:   # a staff nearby is worth having, unless it is a rival's
           CUB: 5
           SIB: "3 * affinity(SIB, CUB) - lift_free(SIB) / 2"
@@ -23,7 +23,7 @@ clauses:
           others: "3 * affinity(me, CUB) - 1"
       siberian:
         title: "a Siberian staff commands the joint force, without a veto on troops"
-        if: "member(SIB, CSTO) and not flag(subsidies-ended) and not fired(siberian-general)"
+        if: "fact(siberia-active) and not flag(subsidies-ended) and not fired(siberian-general)"
         interests:   # the allies give up their veto as far as they depend on Siberia
           SIB: "1.5 + lift_free(SIB)"
           others: "2 * dependence(me, SIB) - 1"

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# What the texts take for granted. `article4 check` warns of a text that uses a fact's wording without ensuring the fact.
+# What the texts and events take for granted. `article4 check` warns of a text that uses a fact's wording without ensuring it.
 
 facts:
   alliance:
@@ -7,6 +7,19 @@ facts:
     wording:
       [the alliance, the allies, your allies, "Nicaragua's allies", the organisation, the joint force, the rapid reaction force]
     except: [the draft, The drafters, The treaty is on the table, wants the treaty to cover]
+  # `member` also holds for a frozen state, which supplies, hosts and commands nothing.
+  siberia-active:
+    condition: "member(SIB, CSTO) and status(SIB, CSTO) != 'frozen'"
+  cuba-active:
+    condition: "member(CUB, CSTO) and status(CUB, CSTO) != 'frozen'"
+  nicaragua-active:
+    condition: "member(NIC, CSTO) and status(NIC, CSTO) != 'frozen'"
+  dominican-active:
+    condition: "member(DOM, CSTO) and status(DOM, CSTO) != 'frozen'"
+  confederation:   # Brazil acts for it
+    condition: "member(BRA, SAC) and members(SAC) >= 2"
+  league:
+    condition: "members(LON) >= 2"
   outsider:
     condition: "not member(me, CSTO) and status(me, CSTO) != 'signatory' and status(me, CSTO) != 'applicant'"
     wording: [you stay outside, Members of the treaty are served first]
@@ -31,3 +44,5 @@ facts:
     wording: ["Nicoya's commanders", Nicoya is gathering, over Nicoya, bands from Nicoya]
   imperial-claim:   # tribute settles the dispute too, but makes no friends
     condition: "disputed(IMC, SIB) or affinity(IMC, SIB) < 0"
+  china-beaten:   # it has lost land, its government or a fiftieth of its army
+    condition: "lost_land(IMC) or overthrown(IMC) or soldiers_lost(IMC) > active_military(IMC) / 50"

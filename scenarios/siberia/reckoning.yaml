@@ -7,7 +7,9 @@ events:
   managua-price:
     title: "Nicaragua asks what the treaty is still worth"
     at: 2012-07-16
-    if: "fact(alliance) and member(SIB, CSTO) and member(NIC, CSTO) and not flag(rebels-govern) and not flag(manchuria-lost)"
+    if: >-
+      fact(alliance) and fact(siberia-active) and fact(nicaragua-active) and not flag(rebels-govern) and not flag(manchuria-lost)
+      and fact(confederation) and not at_war(BRA, NIC) and loyalty(NIC) < 0.5
     do:
       - choice:
           state: SIB
@@ -54,6 +56,7 @@ events:
     title: "Nicaragua weighs the Confederation's guarantee"
     when: >-
       member(NIC, CSTO) and (chosen(managua-price) == 'refuse' or days_since(managua-paid) < 7 and shipped(nicaragua-oil) < 1.3)
+    if: "fact(confederation) and not at_war(BRA, NIC)"
     do:
       - choice:
           state: NIC
@@ -97,7 +100,7 @@ events:
     title: "The turbines at Cienfuegos fail"
     after: turbines-crack
     delay: 330
-    if: "stock_use(cuba-fuel) > 0 and not flag(cuba-opened) and not overthrown(CUB)"
+    if: "stock_use(cuba-fuel) > 0 and fact(one-party)"
     do:
       - choice:
           state: CUB
@@ -119,6 +122,7 @@ events:
               title: "Take the southern turbines"
               narrative: "Cuba legalised other parties in return for South American turbines"
               text: "The lights stay on. One-party rule ends."
+              if: "fact(confederation) and not at_war(BRA, CUB)"
               weight: "max(0.2, 0.4 + affinity(CUB, BRA)) * (1 - 0.9 * hardness(CUB))"
               do:
                 - {set: {flag: cuba-opened, to: true}}
@@ -187,8 +191,8 @@ events:
     title: "Krasnoyarsk asks what the secretary general's country has given"
     hazard: 6
     when: >-
-      year >= 2013 and fact(alliance) and member(SIB, CSTO) and member(DOM, CSTO) and heads(DOM, CSTO) and
-      (stock_use(dominican-fuel) == 0 or soldiers_lost(DOM) < 1)
+      year >= 2013 and fact(alliance) and fact(siberia-active) and member(DOM, CSTO) and heads(DOM, CSTO)
+      and (stock_use(dominican-fuel) == 0 or soldiers_lost(DOM) < 1)
     once: false
     cooldown: 1400
     do:
@@ -206,14 +210,14 @@ events:
               title: "Call in your favours"
               narrative: "the Dominican Republic called in its favours to keep the post of secretary general"
               text: "You keep the office, and nobody owes you anything."
-              if: "debt(SIB, DOM) + debt(CUB, DOM) + debt(NIC, DOM) >= 0.75"
+              if: "debt(SIB, DOM) + debt(CUB, DOM) + debt(NIC, DOM) >= 0.75 and fact(dominican-active)"
               weight: "3 * (1 + 0.5 * loyalty(DOM))"
               do: [{set: {debt: [SIB, DOM], to: 0}}, {set: {debt: [CUB, DOM], to: 0}}, {set: {debt: [NIC, DOM], to: 0}}]
             cancel:
               title: "Cancel the southern contract"
               narrative: "the Dominican Republic gave up southern oil to keep the post of secretary general"
               text: "You keep the office, and queue for Siberian oil again."
-              if: "stock_use(dominican-fuel) == 0 and not flag(subsidies-ended)"
+              if: "stock_use(dominican-fuel) == 0 and not flag(subsidies-ended) and fact(dominican-active)"
               weight: "affinity(DOM, SIB) * (1 + 0.8 * loyalty(DOM))"
               do:
                 - {set: {stock_use: dominican-fuel, to: 1}}
@@ -274,13 +278,14 @@ events:
               title: "Ask for Cuban marines"
               narrative: "Cuban marines cleared the pirates from Haina, and Cuba took the post of secretary general as its reward"
               text: "Cuba's price is the post of secretary general."
-              if: "heads(DOM, CSTO) and member(CUB, CSTO)"
+              if: "heads(DOM, CSTO) and fact(cuba-active) and not at_war(CUB, DOM)"
               weight: "max(0, affinity(DOM, CUB)) * (1 + 0.8 * loyalty(DOM))"
               do: [{office: {organisation: CSTO, office: secretary, to: CUB}}]
             south:
               title: "Ask for the southern navy"
               narrative: "the Dominican Republic broke with Siberia to have the South American navy clear the pirates from Haina"
               text: "The Confederation's price is that you leave the alliance."
+              if: "fact(confederation) and not at_war(BRA, DOM)"
               weight: "dependence(DOM, BRA) / 3 * (1 + 0.4 * turn(DOM)) * (1 - 0.9 * loyalty(DOM))"
               do: [{leave: {organisation: CSTO, state: DOM}}, {shift: {dependence: [DOM, BRA], by: 0.15, lasting: true}}]
 
@@ -291,6 +296,7 @@ events:
       if: >-
         year >= 2011 and year <= 2014 and present(NCY) and variable(nicoya-trust) < 4 and not flag(nicoya-recognised) and not
         member(CRI, CSTO) and not base_open(limon-station) and troops_hosted(CRI) == 0
+      times: "(1 + hardness(NCY)) * (0.25 if lost_land(NCY) else 1)"
     once: false
     cooldown: 365
     do:
@@ -308,6 +314,7 @@ events:
               title: "Call in southern marines"
               narrative: "Costa Rica called in South American marines to retake the Arenal dam, and gave them a station at Limón"
               text: "The dam is safe. Foreign troops stay at Limón."
+              if: "fact(confederation) and not at_war(BRA, CRI)"
               weight: "max(0.1, affinity(CRI, BRA)) * (1 + 0.4 * turn(CRI))"
               do:
                 [{base: {base: limon-station, state: open}}, {shift: {stability: CRI, by: 0.05}},
@@ -358,19 +365,20 @@ events:
               title: "Lease Limón to the creditors"
               narrative: "Costa Rica settled its debts by leasing a naval station at Limón to the South American Confederation"
               text: "You join nobody. Foreign troops stay at Limón."
-              if: "not base_open(limon-station)"
+              if: "not base_open(limon-station) and fact(confederation) and not at_war(BRA, CRI)"
               weight: "3 * (1 + 0.4 * turn(CRI))"
               do: [{base: {base: limon-station, state: open}}]
             south:
               title: "Join the Confederation"
               narrative: "Costa Rica joined the South American Confederation to have its debts forgiven"
               text: "The debt is gone, and so is your neutrality."
+              if: "fact(confederation) and not at_war(BRA, CRI)"
               weight: "max(0.1, affinity(CRI, BRA)) * (1 + 0.4 * turn(CRI))"
               do: [{sign: {organisation: SAC, states: [CRI]}}]
             north:
               title: "Join Siberia"
               narrative: "Costa Rica signed Siberia's treaty in return for the gold to pay its debts"
               text: "Siberian gold pays the banks. Your neutrality is gone."
-              if: "fact(alliance) and member(SIB, CSTO)"
+              if: "fact(alliance) and fact(siberia-active) and not at_war(SIB, CRI)"
               weight: "max(0, affinity(CRI, SIB)) * max(0.1, 1 + 2 * loyalty(CRI))"
               do: [{sign: {organisation: CSTO, states: [CRI]}}, {shift: {dependence: [CRI, SIB], by: 0.3, lasting: true}}]
