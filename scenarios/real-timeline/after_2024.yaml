@@ -48,11 +48,11 @@ events:
   armenia_absent_2025:
     title: "Armenia stays away from the Bishkek summit; its government has said that it will not return"
     in_article: false
-    presumes: "member(KGZ, CSTO)"
+    presumes: "status(KGZ, CSTO) == 'member'"
     plain_title: "Armenia stays away from the summit; its government has said that it will not return"
     at: 2025-11-27
     beyond_span: true
-    if: "status(ARM, CSTO) == 'frozen' and orientation(ARM) > -0.1"
+    if: "status(ARM, CSTO) == 'frozen' and orientation(ARM) > -0.1 and fact(alliance) and loyalty(ARM) < 0.5"
     do:
       - set: {grievance_with: [ARM, CSTO], to: 0.8}
     source: >-
@@ -78,7 +78,7 @@ events:
     narrative: "Kyrgyzstan and Tajikistan signed a treaty on their border"
     at: 2025-03-13
     beyond_span: true
-    if: "not at_war(KGZ, TJK)"
+    if: "not at_war(KGZ, TJK) and hardness(KGZ) < 0.5 and hardness(TJK) < 0.5"
     do:
       - settle: {between: [KGZ, TJK]}
       - shift: {affinity: [KGZ, TJK], by: 0.20, lasting: true}
@@ -89,7 +89,7 @@ events:
     in_article: false
     at: 2025-07-03
     beyond_span: true
-    if: "fired(akhundzada_2021) and on_course(RUS) and on_course(AFG)"
+    if: "fired(akhundzada_2021) and turn(RUS) < 0.5 and on_course(AFG)"
     do:
       - shift: {affinity: [RUS, AFG], by: 0.15, lasting: true}
     source: >-
@@ -170,7 +170,7 @@ events:
     in_article: false
     at: 2026-02-28
     beyond_span: true
-    if: "on_course(USA) and on_course(IRN)"
+    if: "hardness(USA) > -0.5 and on_course(IRN)"
     do:
       - shift: {stability: IRN, by: -0.15}
       - shift: {affinity: [IRN, USA], by: -0.20, lasting: true}
@@ -218,7 +218,7 @@ events:
   bishkek_summit_2025:
     title: "The CSTO meets in Bishkek, and Russia sets out its plans as the next chair"
     in_article: false
-    presumes: "member(KGZ, CSTO)"
+    presumes: "status(KGZ, CSTO) == 'member'"
     plain_title: "The CSTO meets, and Russia sets out its plans as the next chair"
     at: 2025-11-27
     beyond_span: true
@@ -235,7 +235,7 @@ events:
     in_article: false
     at: 2026-01-01
     beyond_span: true
-    if: "fired(bishkek_summit_2025) and fact(alliance)"
+    if: "fired(bishkek_summit_2025) and fact(alliance) and status(RUS, CSTO) == 'member'"
     do:
       - amend: {organisation: CSTO, set: {organs: {chair: {months: 12}}}}
       - office: {organisation: CSTO, office: chair, to: RUS}
@@ -257,7 +257,9 @@ events:
     in_article: false
     at: 2026-01-14
     beyond_span: true
-    if: "fired(kaz_status_proposal_2024) and fired(peacekeeping_agreement_2007)"
+    if: >-
+      fired(kaz_status_proposal_2024) and fired(peacekeeping_agreement_2007) and fact(alliance) and status(KAZ, CSTO) == 'member'
+      and loyalty(KAZ) > -0.5
     do:
       - amend: {organisation: CSTO, set: {mandate_days: 30}}
     source: "Qazinform, 2026-01-14, https://qazinform.com/news/kazakhstan-expands-legal-grounds-for-csto-force-deployment-4bed74"

@@ -14,7 +14,7 @@ events:
     title: "From now on the Collective Security Treaty prolongs itself every five years for those who have renewed it"
     narrative: "the remaining members made the treaty renew itself every five years"
     at: 1999-05-15
-    if: "present(CSTO)"
+    if: "present(CSTO) and fact(alliance)"
     do:
       - amend: {organisation: CSTO, set: {term: {renewed_by: itself}}}
     source: "decisions.yaml renewal_1999; charter.yaml Treaty 11 (background, medium: five more years each time)"
@@ -23,7 +23,7 @@ events:
   minsk_memorandum_2000:
     title: "The members agree at Minsk on a procedure for the use of force"
     narrative: "the members agreed at Minsk on a procedure for the use of force"
-    presumes: "member(BLR, CSTO)"
+    presumes: "status(BLR, CSTO) == 'member'"
     plain_title: "The members agree on a procedure for the use of force"
     at: 2000-05-24
     if: "in_force(CSTO) and fact(alliance)"
@@ -36,7 +36,7 @@ events:
     title: "Rapid deployment forces are formed for Central Asia"
     narrative: "the allies formed a rapid deployment force for Central Asia"
     at: 2001-05-25
-    if: "in_force(CSTO) and member(KAZ, CSTO) and member(KGZ, CSTO) and member(TJK, CSTO)"
+    if: "in_force(CSTO) and status(KAZ, CSTO) == 'member' and status(KGZ, CSTO) == 'member' and status(TJK, CSTO) == 'member'"
     do:
       - shift: {interoperability: CSTO, by: 0.04}
       - shift: {credibility: CSTO, by: 0.02}
@@ -81,7 +81,7 @@ events:
   procedures_2004:
     title: "The CSTO adopts rules of procedure at Astana: urgent requests are considered within three days"
     in_article: false
-    presumes: "member(KAZ, CSTO)"
+    presumes: "status(KAZ, CSTO) == 'member'"
     plain_title: "The CSTO adopts rules of procedure: urgent requests are considered within three days"
     at: 2004-06-18
     if: "fired(charter_in_force_2003) and in_force(CSTO) and fact(alliance)"
@@ -95,11 +95,11 @@ events:
     title: "Russia sells arms to its allies at home prices"
     narrative: "Russia began to sell arms to its allies at domestic prices"
     at: 2004-06-07
-    if: "in_force(CSTO) and member(RUS, CSTO) and fact(alliance)"
+    if: "in_force(CSTO) and member(RUS, CSTO) and fact(alliance) and loyalty(RUS) > -0.5"
     do:
       - set: {arms_discount: CSTO, to: 0.3}
-      - pressure: {kind: price_discount, from: RUS, on: ARM, strength: 0.15, days: 365}
-      - pressure: {kind: price_discount, from: RUS, on: TJK, strength: 0.10, days: 365}
+      - {pressure: {kind: price_discount, from: RUS, on: ARM, strength: 0.15, days: 365}, if: "member(ARM, CSTO)"}
+      - {pressure: {kind: price_discount, from: RUS, on: TJK, strength: 0.10, days: 365}, if: "member(TJK, CSTO)"}
     source: "decisions.yaml arms_prices_2004: a month before 7 July 2004; strengths are judgements"
     note: >-
       Armenia and Tajikistan bought nearly all their arms from Russia (dyads.yaml); Belarus and Kazakhstan had no decree of their
@@ -121,7 +121,9 @@ events:
     title: "The CSTO founds a rapid reaction force"
     narrative: "the CSTO founded a rapid reaction force"
     at: 2009-06-14
-    if: "in_force(CSTO) and members(CSTO) >= 5 and member(RUS, CSTO) and active_military(RUS) * (1 - engaged(RUS)) > 550000"
+    if: >-
+      in_force(CSTO) and members(CSTO) >= 5 and member(RUS, CSTO) and active_military(RUS) * (1 - engaged(RUS)) > 550000
+      and loyalty(RUS) > -0.5
     do:
       - force: {organisation: CSTO, kind: force, signed_by: [ARM, KAZ, KGZ, RUS, TJK], case_by_case: [UZB]}
       - shift: {interoperability: CSTO, by: 0.05}
@@ -137,7 +139,7 @@ events:
     title: "Belarus joins the rapid reaction force, each use to be decided by its president"
     narrative: "Belarus joined the rapid reaction force, on condition that its president approve each use"
     at: 2009-10-20
-    if: "fired(ksor_signed_2009) and member(BLR, CSTO) and in_force(CSTO)"
+    if: "fired(ksor_signed_2009) and status(BLR, CSTO) == 'member' and in_force(CSTO) and fact(alliance) and loyalty(BLR) > -0.5"
     do:
       - sign_force: {organisation: CSTO, state: BLR, case_by_case: true}
     source: "decisions.yaml blr_signs_ksor_2009; ksor.yaml belarus_reservation"
@@ -167,7 +169,7 @@ events:
     title: "Foreign bases on the land of a member need the consent of all members from now on"
     narrative: "the allies agreed that none of them would admit a foreign base without the consent of all"
     at: 2011-12-20
-    if: "in_force(CSTO)"
+    if: "in_force(CSTO) and fact(alliance)"
     do:
       - amend: {organisation: CSTO, set: {votes: {foreign_base: unanimity}}}
     source: "decisions.yaml bases_rule_2011"
@@ -176,7 +178,7 @@ events:
     title: "An arms programme of 33 billion rubles for the rapid reaction force begins"
     in_article: false
     at: 2014-01-01
-    if: "fired(ksor_signed_2009) and in_force(CSTO) and member(RUS, CSTO)"
+    if: "fired(ksor_signed_2009) and in_force(CSTO) and member(RUS, CSTO) and fact(alliance) and loyalty(RUS) > -0.5"
     do:
       - shift: {interoperability: CSTO, by: 0.04}
       - shift: {credibility: CSTO, by: 0.01}
@@ -206,7 +208,7 @@ events:
     title: "Kazakhstan proposes to narrow when troops may enter another member"
     narrative: "Kazakhstan proposed to narrow the grounds on which troops could enter another member"
     at: 2024-10-22
-    if: "member(KAZ, CSTO)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance) and loyalty(KAZ) < 0.5"
     do:
       - propose_amendment: {organisation: CSTO, by: KAZ, set: {mandate_days: 14}}
     source: >-

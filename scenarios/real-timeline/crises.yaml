@@ -170,7 +170,7 @@ events:
   cis_offer_tajikistan_1993:
     title: "The Commonwealth offers Tajikistan peacekeepers"
     at: 1993-08-25
-    if: "crisis_open(tajik_civil_war) and granted(tajik_civil_war) < \"peacekeepers\""
+    if: 'crisis_open(tajik_civil_war) and granted(tajik_civil_war) < "peacekeepers" and member(TJK, CIS) and members(CIS) >= 2'
     do:
       - offer_peacekeepers: {organisation: CIS, crisis: tajik_civil_war}
     source: "decisions.yaml tajik_civil_war: decision dated 1993-09-24, a month after it was tabled"
@@ -233,7 +233,7 @@ events:
   cis_offer_abkhazia_1994:
     title: "The Commonwealth offers Georgia peacekeepers for Abkhazia"
     at: 1994-07-22
-    if: "crisis_open(abkhazia_1994) and member(GEO, CIS) and granted(abkhazia_1994) < \"peacekeepers\""
+    if: 'crisis_open(abkhazia_1994) and member(GEO, CIS) and granted(abkhazia_1994) < "peacekeepers" and members(CIS) >= 2'
     do:
       - offer_peacekeepers: {organisation: CIS, crisis: abkhazia_1994}
     source: "decisions.yaml abkhazia_1994: decision of 1994-08-22, a month after it was tabled"
@@ -383,7 +383,7 @@ events:
     title: "Russian troops advance beyond South Ossetia and Abkhazia into Georgia"
     narrative: "Russian troops advanced beyond South Ossetia and Abkhazia into Georgia"
     at: 2008-08-11
-    if: "crisis_open(georgia_war_2008) and place_held(roki) and not member(GEO, NATO)"
+    if: "crisis_open(georgia_war_2008) and place_held(roki) and not member(GEO, NATO) and hardness(RUS) > -0.5"
     do:
       - shift: {grievance: [GEO, RUS], by: 0.02}
     source: >-
@@ -394,7 +394,7 @@ events:
     title: "Russia recognises Abkhazia and South Ossetia and keeps its troops there"
     narrative: "Russia recognised Abkhazia and South Ossetia, and kept its troops in both"
     at: 2008-08-26
-    if: 'outcome(georgia_war_2008) == "held"'
+    if: 'outcome(georgia_war_2008) == "held" and hardness(RUS) > -0.5 and turn(RUS) < 0.5'
     do:
       - occupy: {piece: GE-ABKHAZIA, by: RUS}
       - occupy: {piece: GE-SOUTH-OSSETIA, by: RUS}
@@ -573,7 +573,7 @@ events:
     title: "Russia annexes Crimea with Sevastopol, the port of its Black Sea Fleet"
     narrative: "Russia annexed Crimea, and with it the naval port of Sevastopol"
     at: 2014-03-18
-    if: 'outcome(crimea_2014) == "frozen_line" or outcome(crimea_2014) == "territory_lost"'
+    if: '(outcome(crimea_2014) == "frozen_line" or outcome(crimea_2014) == "territory_lost") and hardness(RUS) > -0.5'
     do:
       - base: {base: sevastopol, state: close}
       - occupy: {piece: UA-CRIMEA, by: RUS}
@@ -646,7 +646,7 @@ events:
     title: "The Secretary General says that peacekeepers could go to the Donbas"
     after: donbas_2014
     delay: 5
-    if: "in_force(CSTO) and crisis_open(donbas_2014)"
+    if: "in_force(CSTO) and crisis_open(donbas_2014) and fact(alliance)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: donbas_2014}
     source: "decisions.yaml donbas_2014: offer of 2014-08-29"
@@ -655,7 +655,7 @@ events:
     title: "Russian regulars and separatists take Debaltseve"
     narrative: "Russian regulars and separatists took Debaltseve"
     at: 2015-02-18
-    if: "crisis_open(donbas_2014)"
+    if: "crisis_open(donbas_2014) and hardness(RUS) > -0.5"
     do:
       - intensify: {of: donbas_2014, by: 0.15}
     source: >-
@@ -665,7 +665,7 @@ events:
   donbas_2015:
     title: "The Secretary General offers peacekeepers for the Donbas again"
     at: 2015-03-19
-    if: "in_force(CSTO) and crisis_open(donbas_2014)"
+    if: "in_force(CSTO) and crisis_open(donbas_2014) and fact(alliance)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: donbas_2014}
     source: "decisions.yaml donbas_2015: ready if the United Nations decides"
@@ -676,8 +676,9 @@ events:
     narrative: "Moscow raised the idea of sending Kazakh and Kyrgyz troops to Syria"
     at: 2017-06-21
     if: >-
-      fired(syria_2015) and allied(KAZ, RUS) and allied(KGZ, RUS) and orientation(KAZ) < 0.5 and not disputed(KAZ, RUS) and not
-      at_war(KAZ, RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)
+      fired(syria_2015) and allied(KAZ, RUS) and allied(KGZ, RUS) and orientation(KAZ) < 0.5 and not disputed(KAZ, RUS)
+      and not at_war(KAZ, RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)
+      and status(KAZ, CSTO) != 'frozen' and status(KGZ, CSTO) != 'frozen' and loyalty(KAZ) > -0.5 and loyalty(KGZ) > -0.5
     crisis:
       kind: insurgency
       target: RUS
@@ -824,7 +825,9 @@ events:
     title: "Azerbaijani troops in the Armenian borderland of Syunik"
     narrative: "Azerbaijani troops entered the Armenian borderland of Syunik"
     at: 2021-05-13
-    if: '(outcome(karabakh_2020) == "territory_lost" or outcome(karabakh_2020) == "frozen_line") and affinity(ARM, AZE) < 0.2'
+    if: >-
+      (outcome(karabakh_2020) == "territory_lost" or outcome(karabakh_2020) == "frozen_line") and affinity(ARM, AZE) < 0.2
+      and hardness(AZE) > -0.5
     occurs: decided
     decider: AZE
     crisis:
@@ -931,7 +934,7 @@ events:
     title: "The Secretary General names the conditions for peacekeepers in the Donbas"
     after: donbas_2022
     delay: 2
-    if: "in_force(CSTO) and crisis_open(donbas_2022)"
+    if: "in_force(CSTO) and crisis_open(donbas_2022) and fact(alliance)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: donbas_2022}
     source: "decisions.yaml donbas_2022: goodwill of Ukraine, mandate of the Security Council, support of all members"
@@ -1063,7 +1066,7 @@ events:
     title: "Mutiny of the Wagner company in Russia"
     narrative: "the mercenaries of the Wagner company mutinied and marched on Moscow"
     at: 2023-06-23
-    if: "crisis_open(ukraine_2022) and engaged(RUS) > 0.3 and fired(putin_2000) and regime(RUS) == 'personal'"
+    if: "crisis_open(ukraine_2022) and engaged(RUS) > 0.3 and fired(putin_2000) and regime(RUS) == 'personal' and on_course(RUS)"
     crisis:
       kind: unrest
       target: RUS
@@ -1157,7 +1160,7 @@ events:
     title: "Russia declares four regions of Ukraine annexed"
     narrative: "Russia declared four regions of Ukraine annexed"
     at: 2022-09-30
-    if: 'crisis_open(ukraine_2022) and granted(ukraine_2022) < "peacekeepers"'
+    if: 'crisis_open(ukraine_2022) and granted(ukraine_2022) < "peacekeepers" and hardness(RUS) > -0.5'
     do:
       - occupy: {piece: UA-DONETSK, by: RUS}
     source: >-

@@ -60,21 +60,21 @@ events:
   interaction_2010:
     title: "Interaction-2010"
     at: 2010-10-25
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 1700}}]
     source: "ksor.yaml exercises: background, confidence medium"
 
   center_2011:
     title: "Center-2011"
     at: 2011-09-19
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 10000}}]
     source: "ksor.yaml exercises: largest: more than 10,000 and 70 aircraft; day by background"
 
   rubezh_2012:
     title: "Rubezh-2012"
     at: 2012-08-02
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 1000}}]
     source: "ksor.yaml exercises: 2-9 August; size judgement"
 
@@ -102,14 +102,14 @@ events:
   brotherhood_2013:
     title: "Unbreakable Brotherhood-2013"
     at: 2013-10-07
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 2500}}]
     source: "ksor.yaml exercises: October"
 
   rubezh_2014:
     title: "Rubezh-2014"
     at: 2014-07-15
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 1000}}]
     source: "ksor.yaml exercises: July; size judgement"
 
@@ -137,7 +137,7 @@ events:
   interaction_2015:
     title: "Interaction-2015"
     at: 2015-08-24
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 2000}}]
     source: "ksor.yaml exercises: August"
 
@@ -158,7 +158,7 @@ events:
   combat_brotherhood_2017:
     title: "Combat Brotherhood-2017"
     at: 2017-10-03
-    if: "member(RUS, CSTO) and in_force(CSTO)"
+    if: "status(RUS, CSTO) == 'member' and in_force(CSTO)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 12000}}]
     source: "ksor.yaml exercises: Russia, Armenia, Kazakhstan and Tajikistan; day by background"
 

@@ -23,14 +23,27 @@ facts:
   chair:
     condition: "chairs(me, CSTO)"
     wording: [you chair the alliance]
-  # No exercise is planned in a state that has turned west or fought Russia.
+  nato:
+    condition: "members(NATO) >= 2"
+    wording: [NATO's Partnership, NATO promises, NATO promised, NATO ends]
+  # An exercise is planned only in a full member that has not turned from the alliance, turned west or fought Russia.
   host-arm:
-    condition: "orientation(ARM) < 0.5 and not disputed(ARM, RUS) and not at_war(ARM, RUS)"
+    condition: >-
+      status(ARM, CSTO) == 'member' and loyalty(ARM) > -0.5 and orientation(ARM) < 0.5 and not disputed(ARM, RUS)
+      and not at_war(ARM, RUS)
   host-blr:
-    condition: "orientation(BLR) < 0.5 and not disputed(BLR, RUS) and not at_war(BLR, RUS)"
+    condition: >-
+      status(BLR, CSTO) == 'member' and loyalty(BLR) > -0.5 and orientation(BLR) < 0.5 and not disputed(BLR, RUS)
+      and not at_war(BLR, RUS)
   host-kaz:
-    condition: "orientation(KAZ) < 0.5 and not disputed(KAZ, RUS) and not at_war(KAZ, RUS)"
+    condition: >-
+      status(KAZ, CSTO) == 'member' and loyalty(KAZ) > -0.5 and orientation(KAZ) < 0.5 and not disputed(KAZ, RUS)
+      and not at_war(KAZ, RUS)
   host-kgz:
-    condition: "orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)"
+    condition: >-
+      status(KGZ, CSTO) == 'member' and loyalty(KGZ) > -0.5 and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS)
+      and not at_war(KGZ, RUS)
   host-tjk:
-    condition: "orientation(TJK) < 0.5 and not disputed(TJK, RUS) and not at_war(TJK, RUS)"
+    condition: >-
+      status(TJK, CSTO) == 'member' and loyalty(TJK) > -0.5 and orientation(TJK) < 0.5 and not disputed(TJK, RUS)
+      and not at_war(TJK, RUS)

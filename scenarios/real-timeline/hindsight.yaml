@@ -11,7 +11,7 @@ events:
     title: "Moscow distrusts the Armenian government that came from the street"
     in_article: false
     at: 2018-08-01
-    if: "fired(pashinyan_2018) and on_course(RUS)"
+    if: "fired(pashinyan_2018) and hardness(RUS) > -0.5 and turn(RUS) < 0.5 and loyalty(ARM) < 0.5"
     do:
       - shift: {affinity: [RUS, ARM], by: -0.25, lasting: true}
     source: "background: Moscow objected to the charges against Kocharyan and Khachaturov on 2018-07-31; corrected with hindsight"
@@ -29,7 +29,7 @@ events:
     title: "Belarus and Armenia quarrel over the post of Secretary General"
     in_article: false
     at: 2018-11-08
-    if: "fired(secgen_crisis_2018) and member(BLR, CSTO) and on_course(BLR)"
+    if: "fired(secgen_crisis_2018) and status(BLR, CSTO) == 'member' and on_course(BLR) and fact(alliance)"
     do:
       - shift: {affinity: [ARM, BLR], by: -0.25, lasting: true}
     source: "decisions.yaml secgen_crisis_2018; corrected with hindsight"
@@ -39,8 +39,8 @@ events:
     narrative: "Russia and Azerbaijan declared themselves allies"
     at: 2022-02-22
     if: >-
-      affinity(RUS, AZE) > -0.2 and on_course(RUS) and on_course(AZE) and not at_war(ARM, AZE) and not disputed(AZE, RUS) and not
-      at_war(AZE, RUS)
+      affinity(RUS, AZE) > -0.2 and turn(RUS) < 0.5 and on_course(AZE) and not at_war(ARM, AZE) and not disputed(AZE, RUS)
+      and not at_war(AZE, RUS)
     do:
       - shift: {affinity: [RUS, AZE], by: 0.25, lasting: true}
     source: "background: declaration on allied interaction of 2022-02-22; corrected with hindsight"

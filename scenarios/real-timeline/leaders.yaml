@@ -622,7 +622,7 @@ events:
     title: "Gunmen kill concert-goers at the Crocus hall near Moscow"
     in_article: false
     at: 2024-03-22
-    if: "on_course(RUS)"
+    if: "hardness(RUS) > -0.5"
     do:
       - shift: {stability: RUS, by: -0.03}
       - shift: {affinity: [RUS, TJK], by: -0.1}

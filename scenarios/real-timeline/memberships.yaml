@@ -16,7 +16,9 @@ events:
     title: "Moscow presses Azerbaijan to accede to the Collective Security Treaty"
     narrative: "Moscow pressed Azerbaijan to accede to the treaty"
     at: 1993-09-21
-    if: "not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5 and present(RUS)"
+    if: >-
+      not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5 and present(RUS) and loyalty(RUS) > -0.5 and loyalty(AZE) > -0.5
+      and not at_war(AZE, RUS) and fact(alliance)
     do:
       - pressure: {kind: aid, from: RUS, on: AZE, strength: 0.5, days: 240}
       - invite: {organisation: CSTO, state: AZE}
@@ -30,7 +32,9 @@ events:
     presumes: "fired(sukhumi_1993)"
     plain_title: "Moscow presses Georgia to accede to the Collective Security Treaty"
     at: 1993-12-06
-    if: "not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6 and present(RUS)"
+    if: >-
+      not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6 and present(RUS) and loyalty(RUS) > -0.5 and loyalty(GEO) > -0.5
+      and not at_war(GEO, RUS) and fact(alliance)
     do:
       - pressure: {kind: aid, from: RUS, on: GEO, strength: 0.6, days: 240}
       - invite: {organisation: CSTO, state: GEO}
@@ -42,7 +46,7 @@ events:
     title: "Belarus is asked to accede to the Collective Security Treaty"
     in_article: false
     at: 1993-12-28
-    if: "not member(BLR, CSTO)"
+    if: "not member(BLR, CSTO) and loyalty(BLR) > -0.5 and not at_war(BLR, RUS) and fact(alliance)"
     do:
       - invite: {organisation: CSTO, state: BLR}
     source: "decisions.yaml blr_accession_1993: acceded 1993-12-31"
@@ -68,10 +72,12 @@ events:
   uzb_invited_2006:
     title: "At Minsk Moscow asks Uzbekistan back into the CSTO"
     narrative: "Moscow invited Uzbekistan back into the alliance"
-    presumes: "member(BLR, CSTO)"
+    presumes: "status(BLR, CSTO) == 'member'"
     plain_title: "Moscow asks Uzbekistan back into the CSTO"
     at: 2006-06-23
-    if: "not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2 and in_force(CSTO) and member(RUS, CSTO) and fact(alliance)"
+    if: >-
+      not member(UZB, CSTO) and affinity(UZB, RUS) > 0.2 and in_force(CSTO) and member(RUS, CSTO) and fact(alliance)
+      and loyalty(RUS) > -0.5 and loyalty(UZB) > -0.5 and not at_war(UZB, RUS)
     do:
       - invite: {organisation: CSTO, state: UZB}
     source: "decisions.yaml uzb_return_2006: announced at Minsk 2006-06-23"
@@ -80,7 +86,9 @@ events:
     title: "The Secretary General says that Iran could apply to join; nobody invites it"
     in_article: false
     at: 2007-05-14
-    if: "in_force(CSTO) and not member(IRN, CSTO) and not disputed(IRN, RUS) and not at_war(IRN, RUS)"
+    if: >-
+      in_force(CSTO) and not member(IRN, CSTO) and not disputed(IRN, RUS) and not at_war(IRN, RUS) and fact(alliance)
+      and turn(RUS) < 0.5 and turn(IRN) < 0.5
     do:
       - shift: {affinity: [RUS, IRN], by: 0.01}
     source: "decisions.yaml iran_remark_2007 (May 2007): a remark, and no invitation; the amount is a judgement"
@@ -130,7 +138,7 @@ events:
     title: "The CSTO and the Shanghai Cooperation Organisation sign a memorandum at Dushanbe"
     in_article: false
     at: 2007-10-05
-    if: "in_force(CSTO) and present(SCO) and fact(alliance) and not any(members(CSTO), at_war(it, CHN))"
+    if: "in_force(CSTO) and members(SCO) >= 2 and fact(alliance) and not any(members(CSTO), at_war(it, CHN))"
     do:
       - shift: {affinity: [RUS, CHN], by: 0.01}
     source: "decisions.yaml sco_memo_2007; the amount is a judgement"
@@ -150,7 +158,7 @@ events:
     title: "Azerbaijan joins the Commonwealth of Independent States"
     in_article: false
     at: 1993-09-24
-    if: "on_course(AZE)"
+    if: "on_course(AZE) and members(CIS) >= 2"
     do:
       - join: {organisation: CIS, state: AZE}
     source: "states.yaml AZE"
@@ -159,7 +167,7 @@ events:
     title: "Georgia joins the Commonwealth of Independent States"
     in_article: false
     at: 1993-12-03
-    if: "on_course(GEO)"
+    if: "on_course(GEO) and members(CIS) >= 2"
     do:
       - join: {organisation: CIS, state: GEO}
     source: "states.yaml GEO (December 1993); day by background"
@@ -186,7 +194,9 @@ events:
     title: "Russia and Belarus found a Union State"
     narrative: "Russia and Belarus founded a Union State"
     at: 1999-12-08
-    if: "affinity(RUS, BLR) > 0.2 and on_course(RUS) and on_course(BLR) and present(RUS) and present(BLR)"
+    if: >-
+      affinity(RUS, BLR) > 0.2 and loyalty(RUS) > -0.5 and on_course(BLR) and present(RUS) and present(BLR)
+      and not at_war(BLR, RUS)
     do:
       - create: {organisation: UNION_STATE}
       - join: {organisation: UNION_STATE, state: RUS}
@@ -216,7 +226,7 @@ events:
     title: "GUAM asks Uzbekistan to join"
     in_article: false
     at: 1999-04-23
-    if: "present(GUAM) and orientation(UZB) > -0.1"
+    if: "members(GUAM) >= 2 and orientation(UZB) > -0.1"
     do:
       - invite: {organisation: GUAM, state: UZB}
     source: "decisions.yaml renewal_1999: joined on 1999-04-24"
@@ -251,7 +261,7 @@ events:
     title: "Iran becomes an observer of the Shanghai Cooperation Organisation"
     in_article: false
     at: 2005-07-05
-    if: "present(SCO)"
+    if: "members(SCO) >= 2 and turn(IRN) < 0.5"
     do:
       - observer: {organisation: SCO, state: IRN}
     source: "background, confidence high"
@@ -260,11 +270,11 @@ events:
     title: "Afghanistan becomes an observer of the Shanghai Cooperation Organisation, Belarus and Turkey its partners"
     in_article: false
     at: 2012-06-07
-    if: "present(SCO)"
-    presumes: "present(AFG) and present(BLR) and present(TUR)"
+    if: "members(SCO) >= 2"
+    presumes: "present(AFG) and present(BLR) and present(TUR) and turn(BLR) < 0.5"
     plain_title: "The Shanghai Cooperation Organisation widens its circle"
     do:
-      - partner: {organisation: SCO, state: BLR}
+      - {partner: {organisation: SCO, state: BLR}, if: "turn(BLR) < 0.5"}
       - partner: {organisation: SCO, state: TUR}
       - observer: {organisation: SCO, state: AFG}
     source: "background, confidence high (Belarus a partner from 2010)"
@@ -273,7 +283,7 @@ events:
     title: "Iran joins the Shanghai Cooperation Organisation"
     in_article: false
     at: 2023-07-04
-    if: "present(SCO) and on_course(IRN)"
+    if: "members(SCO) >= 2 and on_course(IRN)"
     do:
       - join: {organisation: SCO, state: IRN}
     source: "states.yaml IRN"
@@ -282,17 +292,18 @@ events:
     title: "Belarus joins the Shanghai Cooperation Organisation"
     in_article: false
     at: 2024-07-04
-    if: "present(SCO) and on_course(BLR)"
+    if: "members(SCO) >= 2 and on_course(BLR)"
     do:
       - join: {organisation: SCO, state: BLR}
     source: "states.yaml BLR"
 
-  # --- the West
+  # --- the West. A government that has turned to Moscow becomes NATO's partner only after Russia has.
 
   ukraine_partner_1994:
     title: "Ukraine joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-02-08
+    if: "fact(nato) and not member(UKR, NATO) and not at_war(UKR, USA) and (turn(UKR) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: UKR}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -301,6 +312,7 @@ events:
     title: "Moldova joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-03-16
+    if: "fact(nato) and not member(MDA, NATO) and not at_war(MDA, USA) and (turn(MDA) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: MDA}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -309,6 +321,7 @@ events:
     title: "Georgia joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-03-23
+    if: "fact(nato) and not member(GEO, NATO) and not at_war(GEO, USA) and (turn(GEO) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: GEO}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -317,6 +330,7 @@ events:
     title: "Azerbaijan joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-05-04
+    if: "fact(nato) and not member(AZE, NATO) and not at_war(AZE, USA) and (turn(AZE) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: AZE}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -325,6 +339,7 @@ events:
     title: "Turkmenistan joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-05-10
+    if: "fact(nato) and not member(TKM, NATO) and not at_war(TKM, USA) and (turn(TKM) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: TKM}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -333,6 +348,7 @@ events:
     title: "Kazakhstan joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-05-27
+    if: "fact(nato) and not member(KAZ, NATO) and not at_war(KAZ, USA) and (turn(KAZ) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: KAZ}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -341,6 +357,7 @@ events:
     title: "Kyrgyzstan joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-06-01
+    if: "fact(nato) and not member(KGZ, NATO) and not at_war(KGZ, USA) and (turn(KGZ) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: KGZ}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -349,7 +366,7 @@ events:
     title: "Russia joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-06-22
-    if: "not disputed(RUS, USA) and not at_war(RUS, USA)"
+    if: "fact(nato) and not member(RUS, NATO) and turn(RUS) > -0.5 and not disputed(RUS, USA) and not at_war(RUS, USA)"
     do:
       - partner: {organisation: NATO, state: RUS}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -358,6 +375,7 @@ events:
     title: "Uzbekistan joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-07-13
+    if: "fact(nato) and not member(UZB, NATO) and not at_war(UZB, USA) and (turn(UZB) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: UZB}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -366,6 +384,7 @@ events:
     title: "Armenia joins NATO's Partnership for Peace"
     in_article: false
     at: 1994-10-05
+    if: "fact(nato) and not member(ARM, NATO) and not at_war(ARM, USA) and (turn(ARM) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: ARM}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -374,6 +393,7 @@ events:
     title: "Belarus joins NATO's Partnership for Peace"
     in_article: false
     at: 1995-01-11
+    if: "fact(nato) and not member(BLR, NATO) and not at_war(BLR, USA) and (turn(BLR) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: BLR}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -382,6 +402,7 @@ events:
     title: "Tajikistan joins NATO's Partnership for Peace"
     in_article: false
     at: 2002-02-20
+    if: "fact(nato) and not member(TJK, NATO) and not at_war(TJK, USA) and (turn(TJK) > -0.5 or status(RUS, NATO) == 'partner')"
     do:
       - partner: {organisation: NATO, state: TJK}
     source: "the list of signatures of the Partnership for Peace (background, confidence high)"
@@ -390,7 +411,7 @@ events:
     title: "NATO ends practical cooperation with Russia"
     in_article: false
     at: 2014-04-01
-    if: "fired(crimea_2014) and status(RUS, NATO) == 'partner'"
+    if: "fact(nato) and fired(crimea_2014) and status(RUS, NATO) == 'partner'"
     do:
       - lapse: {organisation: NATO, state: RUS}
     source: "states.yaml blocs NATO: suspended practical ties in 2014"
@@ -402,8 +423,8 @@ events:
     plain_title: "NATO promises Georgia at Bucharest that it will be a member, some day"
     at: 2008-04-03
     if: >-
-      affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and on_course(USA) and present(GEO) and not
-      member(RUS, NATO) and orientation(GEO) > -0.1
+      fact(nato) and affinity(GEO, USA) > 0 and not member(GEO, NATO) and not member(GEO, CSTO) and member(USA, NATO)
+      and turn(USA) < 0.5 and present(GEO) and not member(RUS, NATO) and orientation(GEO) > -0.1
     do:
       - shift: {grievance: [RUS, GEO], by: 0.10}
       - {shift: {grievance: [RUS, UKR], by: 0.10}, if: "orientation(UKR) > -0.1"}
@@ -450,7 +471,7 @@ events:
     title: "Armenia signs a partnership agreement with the European Union"
     in_article: false
     at: 2017-11-24
-    if: "present(EU)"
+    if: "present(EU) and turn(ARM) > -0.5"
     do:
       - partner: {organisation: EU, state: ARM}
     source: "background, confidence high"

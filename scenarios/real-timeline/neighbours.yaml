@@ -761,17 +761,23 @@ events:
   lva_joins_un: {at: 1991-09-17, do: [{join: {organisation: UN, state: LVA}}]}
   est_joins_un: {at: 1991-09-17, do: [{join: {organisation: UN, state: EST}}]}
   pol_joins_nato:
-    {at: 1999-03-12, if: "on_course(POL) and not member(POL, CSTO)", do: [{join: {organisation: NATO, state: POL}}]}
+    {at: 1999-03-12, if: "on_course(POL) and not member(POL, CSTO) and members(NATO) >= 2",
+     do: [{join: {organisation: NATO, state: POL}}]}
   ltu_joins_nato:
-    {at: 2004-03-29, if: "on_course(LTU) and not member(LTU, CSTO)", do: [{join: {organisation: NATO, state: LTU}}]}
+    {at: 2004-03-29, if: "on_course(LTU) and not member(LTU, CSTO) and members(NATO) >= 2",
+     do: [{join: {organisation: NATO, state: LTU}}]}
   lva_joins_nato:
-    {at: 2004-03-29, if: "on_course(LVA) and not member(LVA, CSTO)", do: [{join: {organisation: NATO, state: LVA}}]}
+    {at: 2004-03-29, if: "on_course(LVA) and not member(LVA, CSTO) and members(NATO) >= 2",
+     do: [{join: {organisation: NATO, state: LVA}}]}
   est_joins_nato:
-    {at: 2004-03-29, if: "on_course(EST) and not member(EST, CSTO)", do: [{join: {organisation: NATO, state: EST}}]}
+    {at: 2004-03-29, if: "on_course(EST) and not member(EST, CSTO) and members(NATO) >= 2",
+     do: [{join: {organisation: NATO, state: EST}}]}
   rou_joins_nato:
-    {at: 2004-03-29, if: "on_course(ROU) and not member(ROU, CSTO)", do: [{join: {organisation: NATO, state: ROU}}]}
+    {at: 2004-03-29, if: "on_course(ROU) and not member(ROU, CSTO) and members(NATO) >= 2",
+     do: [{join: {organisation: NATO, state: ROU}}]}
   fin_joins_nato:
-    {at: 2023-04-04, if: "on_course(FIN) and not member(FIN, CSTO)", do: [{join: {organisation: NATO, state: FIN}}]}
+    {at: 2023-04-04, if: "on_course(FIN) and not member(FIN, CSTO) and members(NATO) >= 2",
+     do: [{join: {organisation: NATO, state: FIN}}]}
 
   # NATO's battle groups go only to its members.
   no_orzysz: {at: 2017-01-01, if: "not member(POL, NATO)", do: [{base: {base: orzysz, state: close}}]}

@@ -87,7 +87,7 @@ events:
     title: "Serbian paratroopers train with Russians and Belarusians"
     in_article: false
     at: 2015-09-02
-    if: "fired(serbia_observes_2013) and on_course(RUS) and on_course(BLR) and on_course(SRB)"
+    if: "fired(serbia_observes_2013) and turn(RUS) < 0.5 and on_course(BLR) and on_course(SRB) and not at_war(BLR, RUS)"
     do:
       - shift: {affinity: [SRB, BLR], by: 0.02}
       - shift: {affinity: [SRB, RUS], by: 0.02}

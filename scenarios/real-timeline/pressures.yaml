@@ -1,13 +1,18 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # What else moved states: trade and gas quarrels, aid, wars elsewhere, shocks of diplomacy, bases. Facts with their days;
-# strengths and
-# amounts are judgements unless a figure is named. Strength 1 is a full stop of what the other depends on. A shift of affinity or
-# stability fades back to the coded course in the years after.
+# strengths and amounts are judgements unless a figure is named. Strength 1 is a full stop of what the other depends on. A shift
+# of affinity or stability fades back to the coded course in the years after.
 #
-# A government's deed requires `on_course` of those whose deed it is, so that a like successor does the same and another kind of
-# government does not. A deed that only takes a side asks for `orientation`, which is 0 on the recorded course of Russia's
+# A deed of Russia or the United States asks for the direction that it needs. `hardness`, `turn` and `loyalty` are 0 on the
+# recorded course, so a hawk keeps the hard deeds and loses the conciliatory ones, and a liberal the reverse:
+#   hardness > -0.5   force or pressure: not a liberal      hardness < 0.5   a retreat: neither a nationalist nor a hawk
+#   turn < 0.5        a step against the other patron       hardness < 1     a retreat that only a hawk refuses
+#   turn > -0.75      work with it: not a hawk              loyalty > -0.5   a favour to an ally: no liberal or nationalist
+#
+# Another state's own deed requires its `on_course`, so that a like successor does the same and another kind of government does
+# not. A deed that only takes a side asks for a direction or for `orientation`, which is 0 on the recorded course of Russia's
 # former Soviet neighbours. Below -0.1 a state has turned to Moscow and takes no step against it; from 0.5 it has turned west
-# and hosts no Russian troops. Both limits are judgements. An unrecorded war leaves a dispute, so `disputed` tells of it.
+# and hosts no Russian troops. All limits are model-labelled. An unrecorded war leaves a dispute, so `disputed` tells of it.
 
 events:
 
@@ -17,7 +22,7 @@ events:
     title: "Russia and Belarus quarrel over oil and gas"
     in_article: false
     at: 2007-01-08
-    if: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
+    if: "dependence(BLR, RUS) > 0.3 and hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(BLR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.4, days: 4}
       - shift: {grievance: [BLR, RUS], by: 0.05}
@@ -27,7 +32,7 @@ events:
     title: "Russia bans Belarusian milk"
     narrative: "Russia banned Belarusian milk"
     at: 2009-06-06
-    if: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98 and on_course(RUS) and on_course(BLR)"
+    if: "dependence(BLR, RUS) > 0.3 and affinity(BLR, RUS) < 0.98 and hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(BLR)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: BLR, strength: 0.5, days: 12}
       - shift: {grievance: [BLR, RUS], by: 0.10}
@@ -37,7 +42,7 @@ events:
     title: "Gazprom cuts its supplies to Belarus"
     in_article: false
     at: 2010-06-21
-    if: "dependence(BLR, RUS) > 0.3 and on_course(RUS) and on_course(BLR)"
+    if: "dependence(BLR, RUS) > 0.3 and hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(BLR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: BLR, strength: 0.6, days: 4}
       - shift: {grievance: [BLR, RUS], by: 0.08}
@@ -47,7 +52,7 @@ events:
     title: "Gazprom stops its supplies to Moldova"
     in_article: false
     at: 2006-01-01
-    if: "on_course(RUS) and on_course(MDA)"
+    if: "hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(MDA)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: MDA, strength: 0.8, days: 16}
       - shift: {grievance: [MDA, RUS], by: 0.08}
@@ -57,7 +62,7 @@ events:
     title: "Gazprom stops its supplies to Ukraine"
     in_article: false
     at: 2006-01-01
-    if: "on_course(RUS) and on_course(UKR)"
+    if: "hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(UKR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.7, days: 4}
       - shift: {grievance: [UKR, RUS], by: 0.05}
@@ -69,7 +74,7 @@ events:
     presumes: "fired(ukraine_gas_2006)"
     plain_title: "Gazprom stops its supplies to Ukraine"
     at: 2009-01-06
-    if: "on_course(RUS) and on_course(UKR)"
+    if: "hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(UKR)"
     do:
       - pressure: {kind: gas_cut, from: RUS, on: UKR, strength: 0.8, days: 14}
       - shift: {grievance: [UKR, RUS], by: 0.05}
@@ -79,7 +84,7 @@ events:
     title: "Russia bans wine and water from Georgia"
     in_article: false
     at: 2006-03-27
-    if: "affinity(RUS, GEO) < 0.3 and on_course(RUS) and on_course(GEO)"
+    if: "affinity(RUS, GEO) < 0.3 and hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(GEO)"
     do:
       - pressure: {kind: trade_ban, from: RUS, on: GEO, strength: 0.5, days: 2500}
       - shift: {grievance: [GEO, RUS], by: 0.10}
@@ -129,7 +134,9 @@ events:
     title: "Russia promises Kyrgyzstan loans and grants of two billion dollars"
     narrative: "Russia promised Kyrgyzstan two billion dollars in loans and grants"
     at: 2009-02-03
-    if: "member(KGZ, CSTO) and on_course(RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not at_war(KGZ, RUS)"
+    if: >-
+      member(KGZ, CSTO) and loyalty(RUS) > -0.5 and turn(RUS) < 0.5 and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS)
+      and not at_war(KGZ, RUS) and turn(KGZ) < 0.5
     do:
       - pressure: {kind: aid, from: RUS, on: KGZ, strength: 0.35, days: 365}
     source: "background, confidence high"
@@ -138,7 +145,7 @@ events:
     title: "Russia lends Belarus two billion dollars"
     in_article: false
     at: 2008-11-12
-    if: "affinity(BLR, RUS) > 0.2 and on_course(RUS) and on_course(BLR)"
+    if: "affinity(BLR, RUS) > 0.2 and loyalty(RUS) > -0.5 and on_course(BLR) and not at_war(BLR, RUS)"
     do:
       - pressure: {kind: aid, from: RUS, on: BLR, strength: 0.35, days: 200}
     source: "dyads.yaml RUS-BLR: half of the state's external loans (2009); day by background"
@@ -149,7 +156,9 @@ events:
     presumes: "recorded_leader(BLR)"
     plain_title: "Russia stands by the government of Belarus and lends it 1.5 billion dollars"
     at: 2020-09-14
-    if: "affinity(BLR, RUS) > 0.2 and fired(minsk_2020) and on_course(RUS) and on_course(BLR)"
+    if: >-
+      affinity(BLR, RUS) > 0.2 and fired(minsk_2020) and hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(BLR)
+      and not at_war(BLR, RUS)
     do:
       - pressure: {kind: aid, from: RUS, on: BLR, strength: 0.45, days: 730}
       - shift: {debt: [BLR, RUS], by: 0.2}
@@ -159,7 +168,7 @@ events:
     title: "Armenia turns to the Customs Union and gets cheaper gas"
     in_article: false
     at: 2013-12-02
-    if: "affinity(ARM, RUS) > 0.3 and on_course(RUS) and on_course(ARM)"
+    if: "affinity(ARM, RUS) > 0.3 and loyalty(RUS) > -0.5 and on_course(ARM) and not at_war(ARM, RUS)"
     do:
       - pressure: {kind: price_discount, from: RUS, on: ARM, strength: 0.3, days: 1825}
     source: "dyads.yaml RUS-ARM gas price; the agreement by background, confidence high"
@@ -168,7 +177,7 @@ events:
     title: "The United States give Uzbekistan aid for its help against the Taliban"
     in_article: false
     at: 2001-10-12
-    if: "affinity(UZB, USA) > -0.4 and fired(september_11_2001)"
+    if: "affinity(UZB, USA) > -0.4 and fired(september_11_2001) and not at_war(UZB, USA)"
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.15}
@@ -179,7 +188,8 @@ events:
     narrative: "the United States, which needed a way out of Afghanistan, resumed military aid to Uzbekistan"
     at: 2012-01-18
     if: >-
-      not fired(taliban_2021) and fired(september_11_2001) and on_course(USA) and not disputed(UZB, USA) and not at_war(UZB, USA)
+      not fired(taliban_2021) and fired(september_11_2001) and hardness(USA) > -0.5 and not disputed(UZB, USA)
+      and not at_war(UZB, USA) and turn(UZB) > -0.5
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.20}
@@ -224,7 +234,7 @@ events:
     title: "Russia and Moldova sign a ceasefire for the war on the Dniester"
     in_article: false
     at: 1992-07-21
-    if: "disputed(RUS, MDA)"
+    if: "disputed(RUS, MDA) and not at_war(RUS, MDA)"
     do:
       - shift: {grievance: [MDA, RUS], by: 0.02}
     source: "background, confidence high; the amount is a judgement"
@@ -265,7 +275,7 @@ events:
     if: "fired(taliban_1996)"
     do:
       - war_effort: {state: USA, engaged: 0.15}
-      - shift: {affinity: [RUS, USA], by: 0.20}
+      - {shift: {affinity: [RUS, USA], by: 0.20}, if: "turn(RUS) > -0.75"}
       - shift: {affinity: [AFG, USA], by: 0.20}
     source: "states.yaml AFG foreign presence; amounts are judgements"
 
@@ -295,7 +305,7 @@ events:
     title: "The United States invade Iraq"
     in_article: false
     at: 2003-03-20
-    if: "on_course(USA)"
+    if: "hardness(USA) > -0.5"
     do:
       - war_effort: {state: USA, engaged: 0.30}
       - shift: {affinity: [RUS, USA], by: -0.10}
@@ -305,7 +315,7 @@ events:
     title: "The last American troops leave Iraq"
     in_article: false
     at: 2011-12-18
-    if: "fired(iraq_2003)"
+    if: "fired(iraq_2003) and hardness(USA) < 1"
     do:
       - war_effort: {state: USA, engaged: 0.15}
     source: "background, confidence high"
@@ -313,14 +323,14 @@ events:
   andijan_2005:
     title: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry, Moscow and Beijing do not"
     narrative: "Uzbek troops fired into a crowd at Andijan; the West demanded an inquiry, while Moscow and Beijing did not"
-    presumes: "on_course(RUS) and on_course(CHN)"
+    presumes: "hardness(RUS) > -0.5 and turn(RUS) < 0.5 and on_course(CHN)"
     plain_title: "Uzbek troops fire into a crowd at Andijan; the West asks for an inquiry"
     at: 2005-05-13
     if: "on_course(UZB)"
     do:
       - shift: {stability: UZB, by: -0.10}
       - shift: {affinity: [UZB, USA], by: -0.40}
-      - shift: {affinity: [UZB, RUS], by: 0.30}
+      - {shift: {affinity: [UZB, RUS], by: 0.30}, if: "hardness(RUS) > -0.5 and turn(RUS) < 0.5"}
       - shift: {affinity: [UZB, CHN], by: 0.10}
     source: >-
       regimes.yaml UZB 2005-05-13: Moscow and Beijing stood by Tashkent, the West asked for an inquiry; amounts are judgements
@@ -338,7 +348,7 @@ events:
     title: "The last American leaves Karshi-Khanabad in Uzbekistan"
     narrative: "the last Americans left their base at Karshi-Khanabad in Uzbekistan"
     at: 2005-11-21
-    if: "fired(andijan_2005) and base_open(k2) and orientation(UZB) < 0.5"
+    if: "fired(andijan_2005) and base_open(k2) and orientation(UZB) < 0.5 and turn(UZB) < 0.5"
     do:
       - base: {base: k2, state: close}
     source: "states.yaml UZB foreign presence (November 2005)"
@@ -347,7 +357,7 @@ events:
     title: "The United States hand Manas back to Kyrgyzstan"
     narrative: "the United States handed the air base at Manas back to Kyrgyzstan"
     at: 2014-06-03
-    if: "base_open(manas) and orientation(KGZ) < 0.5"
+    if: "base_open(manas) and orientation(KGZ) < 0.5 and turn(KGZ) < 0.5"
     do:
       - base: {base: manas, state: close}
     source: "decisions.yaml us_bases_2001 (June 2014); day by background"
@@ -356,7 +366,7 @@ events:
     title: "Armenia charges Yuri Khachaturov, Secretary General of the CSTO, with breaking the constitution in 2008"
     narrative: "Armenia charged the CSTO's own secretary general, Yuri Khachaturov, with breaking the constitution in 2008"
     at: 2018-07-26
-    if: "fired(khachaturov_2017) and fired(pashinyan_2018) and heads(ARM, CSTO) and fact(alliance)"
+    if: "fired(khachaturov_2017) and fired(pashinyan_2018) and heads(ARM, CSTO) and fact(alliance) and loyalty(ARM) < 0.5"
     do:
       - shift: {cohesion: CSTO, by: -0.04}
       - shift: {affinity: [ARM, RUS], by: -0.05}
@@ -367,7 +377,7 @@ events:
     title: "The Secretary General does not rule out force if Armenia is attacked"
     in_article: false
     at: 2006-01-14
-    if: "member(ARM, CSTO) and in_force(CSTO) and disputed(ARM, AZE)"
+    if: "member(ARM, CSTO) and in_force(CSTO) and disputed(ARM, AZE) and fact(alliance)"
     do:
       - shift: {boldness: AZE, by: -0.02}
       - shift: {credibility: CSTO, by: 0.01}
@@ -389,7 +399,7 @@ events:
     title: "Russian troops march into Chechnya"
     narrative: "Russian troops marched into Chechnya"
     at: 1994-12-11
-    if: "on_course(RUS) and engaged(RUS) < 0.55"
+    if: "hardness(RUS) > -0.5 and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.25}, if: "engaged(RUS) <= 0.25"}]
     source: "regimes.yaml RUS; the share is a judgement"
 
@@ -397,7 +407,7 @@ events:
     title: "The first war in Chechnya ends at Khasavyurt; Russia withdraws"
     narrative: "the Khasavyurt accord ended the war in Chechnya, and Russia withdrew"
     at: 1996-08-31
-    if: "fired(chechnya_1994) and engaged(RUS) < 0.55"
+    if: "fired(chechnya_1994) and engaged(RUS) < 0.55 and hardness(RUS) < 1"
     do: [{war_effort: {state: RUS, engaged: 0.05}, if: "engaged(RUS) <= 0.25"}]
     source: "regimes.yaml RUS (to August 1996)"
 
@@ -413,7 +423,7 @@ events:
     title: "The war in Chechnya becomes one of ambushes"
     in_article: false
     at: 2002-04-18
-    if: "fired(chechnya_1999) and engaged(RUS) < 0.55"
+    if: "(fired(chechnya_1999) or fired(chechnya_1994) and not fired(chechnya_1996)) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.15}, if: "engaged(RUS) <= 0.30"}]
     source: "regimes.yaml RUS: war years to 2004; the share is a judgement"
 
@@ -421,7 +431,7 @@ events:
     title: "Russia ends its operation in Chechnya"
     in_article: false
     at: 2009-04-16
-    if: "fired(chechnya_1999) and engaged(RUS) < 0.55"
+    if: "(fired(chechnya_1999) or fired(chechnya_1994) and not fired(chechnya_1996)) and engaged(RUS) < 0.55"
     do: [{war_effort: {state: RUS, engaged: 0.05}, if: "engaged(RUS) <= 0.15"}]
     source: "background, confidence high"
 
@@ -446,7 +456,7 @@ events:
     title: "The Minsk Group, which mediates over Karabakh, gets co-chairmen at Budapest, one of them Russian"
     in_article: false
     at: 1994-12-06
-    if: "fired(karabakh_1992_94) and present(RUS)"
+    if: "fired(karabakh_1992_94) and present(RUS) and turn(RUS) > -0.75"
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
     source: >-
@@ -458,7 +468,9 @@ events:
       Madrid
     in_article: false
     at: 2007-11-29
-    if: "fired(minsk_group_1994) and disputed(ARM, AZE) and present(RUS) and not at_war(RUS, USA)"
+    if: >-
+      fired(minsk_group_1994) and disputed(ARM, AZE) and present(RUS) and not at_war(RUS, USA) and turn(RUS) > -0.75
+      and turn(USA) > -0.75
     do:
       - shift: {affinity: [ARM, AZE], by: 0.01}
     source: "background, confidence high: ministerial council of the OSCE at Madrid; the amount is a judgement"
@@ -479,7 +491,8 @@ events:
     title: "The European Union sends civilian observers to Armenia's border with Azerbaijan for two years"
     narrative: "the European Union sent civilian observers to Armenia's border with Azerbaijan"
     at: 2023-02-20
-    if: "fired(armenia_sept_2022) and granted(armenia_sept_2022) < 'peacekeepers' and orientation(ARM) > -0.1"
+    if: >-
+      fired(armenia_sept_2022) and granted(armenia_sept_2022) < 'peacekeepers' and orientation(ARM) > -0.1 and turn(ARM) > -0.5
     do:
       - shift: {boldness: AZE, by: -0.01}
     source: "background, confidence high: EUMA, decided on 23 January 2023 and begun on 20 February; the amount is a judgement"
@@ -488,7 +501,7 @@ events:
     title: "The secretaries of the members' security councils get a committee of their own"
     in_article: false
     at: 2000-05-24
-    if: "in_force(CSTO)"
+    if: "in_force(CSTO) and fact(alliance)"
     do:
       - shift: {cohesion: CSTO, by: 0.01}
     source: >-
@@ -519,7 +532,7 @@ events:
     title: "Armed men from Russia take Sloviansk: war in the Donbas"
     narrative: "armed men from Russia took Sloviansk, which began the war in the Donbas"
     at: 2014-04-12
-    if: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled"'
+    if: 'fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and hardness(RUS) > -0.5'
     do:
       - shift: {grievance: [UKR, RUS], by: 0.02}
     source: "background, confidence high; the amount is a judgement"
@@ -543,7 +556,7 @@ events:
     title: "Russia sends its air force to Syria"
     narrative: "Russia sent its air force to Syria"
     at: 2015-09-30
-    if: "on_course(RUS) and engaged(RUS) < 0.30"
+    if: "hardness(RUS) > -0.5 and turn(RUS) < 0.5 and engaged(RUS) < 0.30"
     do: [{war_effort: {state: RUS, engaged: 0.20}, if: "engaged(RUS) <= 0.20"}]
     source: "decisions.yaml syria_2017; the share is a judgement"
 
@@ -581,7 +594,7 @@ events:
     title: "Russia calls up 300,000 reservists for its war in Ukraine"
     narrative: "Russia called up 300,000 reservists for its war in Ukraine"
     at: 2022-09-21
-    if: 'crisis_open(ukraine_2022)'
+    if: "crisis_open(ukraine_2022) and hardness(RUS) > -0.5"
     do:
       - war_effort: {state: RUS, engaged: 0.70}
       - shift: {stability: RUS, by: -0.05}
@@ -598,7 +611,9 @@ events:
   recruits_2022:
     at: 2022-09-21
     if: 'crisis_open(ukraine_2022)'
-    do: [{enlist: {of: ukraine_2022, side: challenger, men: 300000}}, {enlist: {of: ukraine_2022, men: 300000}}]
+    do:
+      - {enlist: {of: ukraine_2022, side: challenger, men: 300000}, if: "hardness(RUS) > -0.5"}
+      - enlist: {of: ukraine_2022, men: 300000}
     source: "Russia's call-up; that Ukraine had raised as many for the front is a judgement"
 
   recruits_2024:
@@ -612,8 +627,8 @@ events:
     narrative: "Russian forces gathered in Belarus"
     at: 2022-02-10
     if: >-
-      affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and on_course(RUS) and on_course(BLR) and
-      active_military(RUS) > active_military(UKR)
+      affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and hardness(RUS) > -0.5 and turn(RUS) < 0.5
+      and on_course(BLR) and active_military(RUS) > active_military(UKR) and not at_war(BLR, RUS)
     do:
       - base: {base: belarus-staging, state: open}
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"
@@ -703,7 +718,8 @@ events:
     title: "Russia gets a base at Gyumri in Armenia"
     narrative: "Armenia granted Russia a base at Gyumri"
     at: 1995-03-16
-    if: "affinity(ARM, RUS) > 0 and orientation(ARM) < 0.5 and not disputed(ARM, RUS) and not at_war(ARM, RUS)"
+    if: >-
+      affinity(ARM, RUS) > 0 and orientation(ARM) < 0.5 and not disputed(ARM, RUS) and not at_war(ARM, RUS) and turn(ARM) < 0.5
     do:
       - base: {base: gyumri-before, state: close}
       - base: {base: gyumri, state: open}
@@ -713,7 +729,9 @@ events:
     title: "Russia gets a radar and a naval radio station in Belarus"
     in_article: false
     at: 1995-01-06
-    if: "affinity(BLR, RUS) > 0 and orientation(BLR) < 0.5 and not disputed(BLR, RUS) and not at_war(BLR, RUS)"
+    if: >-
+      affinity(BLR, RUS) > 0 and orientation(BLR) < 0.5 and not disputed(BLR, RUS) and not at_war(BLR, RUS)
+      and loyalty(BLR) > -0.5
     do:
       - base: {base: hantsavichy, state: open}
     source: "states.yaml BLR (1995); day by background"
@@ -723,8 +741,8 @@ events:
     narrative: "Russia opened an air base at Kant in Kyrgyzstan"
     at: 2003-10-23
     if: >-
-      member(KGZ, CSTO) and member(RUS, CSTO) and on_course(RUS) and orientation(KGZ) < 0.5 and not disputed(KGZ, RUS) and not
-      at_war(KGZ, RUS)
+      status(KGZ, CSTO) == 'member' and member(RUS, CSTO) and turn(RUS) < 0.5 and orientation(KGZ) < 0.5
+      and not disputed(KGZ, RUS) and not at_war(KGZ, RUS) and loyalty(KGZ) > -0.5
     do:
       - base: {base: kant, state: open}
     source: "ksor.yaml kant; agreement of 2003-09-22"
@@ -733,7 +751,7 @@ events:
     title: "The last Russian base in Georgia closes"
     in_article: false
     at: 2007-11-13
-    if: "base_open(georgian-bases) and orientation(GEO) > -0.1"
+    if: "base_open(georgian-bases) and orientation(GEO) > -0.1 and hardness(RUS) < 0.5"
     do:
       - base: {base: georgian-bases, state: close}
     source: "states.yaml GEO (2007); day by background"
@@ -742,7 +760,7 @@ events:
     title: "Russia gives up its radar at Gabala in Azerbaijan"
     in_article: false
     at: 2012-12-10
-    if: "base_open(gabala) and orientation(AZE) > -0.1"
+    if: "base_open(gabala) and orientation(AZE) > -0.1 and hardness(RUS) < 0.5"
     do:
       - base: {base: gabala, state: close}
     source: "states.yaml AZE (2012); day by background"
@@ -751,7 +769,7 @@ events:
     title: "Russian peacekeepers go to Karabakh, outside the CSTO"
     narrative: "Russia sent peacekeepers to Karabakh on its own, outside the CSTO"
     at: 2020-11-10
-    if: 'outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)'
+    if: '(outcome(karabakh_2020) == "territory_lost" or flag(line-of-october)) and not at_war(RUS, AZE)'
     do:
       - base: {base: karabakh-peacekeepers, state: open}
     source: "decisions.yaml karabakh_2020"
