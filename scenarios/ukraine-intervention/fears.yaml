@@ -29,14 +29,14 @@ events:
             stay:
               title: "Keep the battalion there"
               narrative: "{state} kept its battalion in Russia after the first of its guards came home in coffins"
-              weight: "0.6 + dependence(KAZ, RUS)"
+              weight: "(0.6 + dependence(KAZ, RUS)) * (1 + 0.9 * loyalty(KAZ))"
               do:
                 - shift: {legitimacy: KAZ, by: -0.10}
                 - shift: {opinion: [KAZ, CSTO], by: -0.08}
             bring_home:
               title: "Bring it home"
               narrative: "{state} recalled its battalion from Russia after the first of its guards came home in coffins"
-              weight: "0.8 + democracy(KAZ) + (0.6 - stability(KAZ))"
+              weight: "(0.8 + democracy(KAZ) + (0.6 - stability(KAZ))) * (1 - 0.8 * loyalty(KAZ))"
               do:
                 - set: {flag: guards_KAZ, to: false}
                 - shift: {variable: guards_abroad, by: -1}
@@ -69,14 +69,14 @@ events:
             stay:
               title: "Keep the battalion there"
               narrative: "{state} kept its battalion in Russia after the first of its guards came home in coffins"
-              weight: "0.6 + dependence(BLR, RUS)"
+              weight: "(0.6 + dependence(BLR, RUS)) * (1 + 0.9 * loyalty(BLR))"
               do:
                 - shift: {legitimacy: BLR, by: -0.10}
                 - shift: {opinion: [BLR, CSTO], by: -0.08}
             bring_home:
               title: "Bring it home"
               narrative: "{state} recalled its battalion from Russia after the first of its guards came home in coffins"
-              weight: "0.8 + democracy(BLR) + (0.6 - stability(BLR))"
+              weight: "(0.8 + democracy(BLR) + (0.6 - stability(BLR))) * (1 - 0.8 * loyalty(BLR))"
               do:
                 - set: {flag: guards_BLR, to: false}
                 - shift: {variable: guards_abroad, by: -1}
@@ -109,14 +109,14 @@ events:
             stay:
               title: "Keep the battalion there"
               narrative: "{state} kept its battalion in Russia after the first of its guards came home in coffins"
-              weight: "0.6 + dependence(KGZ, RUS)"
+              weight: "(0.6 + dependence(KGZ, RUS)) * (1 + 0.9 * loyalty(KGZ))"
               do:
                 - shift: {legitimacy: KGZ, by: -0.10}
                 - shift: {opinion: [KGZ, CSTO], by: -0.08}
             bring_home:
               title: "Bring it home"
               narrative: "{state} recalled its battalion from Russia after the first of its guards came home in coffins"
-              weight: "0.8 + democracy(KGZ) + (0.6 - stability(KGZ))"
+              weight: "(0.8 + democracy(KGZ) + (0.6 - stability(KGZ))) * (1 - 0.8 * loyalty(KGZ))"
               do:
                 - set: {flag: guards_KGZ, to: false}
                 - shift: {variable: guards_abroad, by: -1}
@@ -149,14 +149,14 @@ events:
             stay:
               title: "Keep the battalion there"
               narrative: "{state} kept its battalion in Russia after the first of its guards came home in coffins"
-              weight: "0.6 + dependence(TJK, RUS)"
+              weight: "(0.6 + dependence(TJK, RUS)) * (1 + 0.9 * loyalty(TJK))"
               do:
                 - shift: {legitimacy: TJK, by: -0.10}
                 - shift: {opinion: [TJK, CSTO], by: -0.08}
             bring_home:
               title: "Bring it home"
               narrative: "{state} recalled its battalion from Russia after the first of its guards came home in coffins"
-              weight: "0.8 + democracy(TJK) + (0.6 - stability(TJK))"
+              weight: "(0.8 + democracy(TJK) + (0.6 - stability(TJK))) * (1 - 0.8 * loyalty(TJK))"
               do:
                 - set: {flag: guards_TJK, to: false}
                 - shift: {variable: guards_abroad, by: -1}
@@ -187,14 +187,14 @@ events:
             stay:
               title: "Keep the battalion there"
               narrative: "{state} kept its battalion in Russia after the first of its guards came home in coffins"
-              weight: "0.6 + dependence(ARM, RUS)"
+              weight: "(0.6 + dependence(ARM, RUS)) * (1 + 0.9 * loyalty(ARM))"
               do:
                 - shift: {legitimacy: ARM, by: -0.10}
                 - shift: {opinion: [ARM, CSTO], by: -0.08}
             bring_home:
               title: "Bring it home"
               narrative: "{state} recalled its battalion from Russia after the first of its guards came home in coffins"
-              weight: "0.8 + democracy(ARM) + (0.6 - stability(ARM))"
+              weight: "(0.8 + democracy(ARM) + (0.6 - stability(ARM))) * (1 - 0.8 * loyalty(ARM))"
               do:
                 - set: {flag: guards_ARM, to: false}
                 - shift: {variable: guards_abroad, by: -1}
@@ -214,7 +214,8 @@ events:
   armenia_will_not_be_seen_there:
     title: "Yerevan: this is not the alliance we signed"
     narrative: "Armenia protested that this was not the alliance that it had joined"
-    when: "member(ARM, CSTO) and not flag(guards_ARM) and (variable(guards_abroad) >= 1 or flag(belarus_at_war))"
+    when: >-
+      member(ARM, CSTO) and not flag(guards_ARM) and (variable(guards_abroad) >= 1 or flag(belarus_at_war)) and loyalty(ARM) < 0.5
     if: "fact(alliance)"
     do:
       - shift: {grievance_with: [ARM, CSTO], by: 0.30}
@@ -225,7 +226,7 @@ events:
   astana_draws_a_line:
     title: "Astana asks for a shorter leash: forces abroad for two weeks at most"
     narrative: "Kazakhstan proposed to limit allied deployments to two weeks"
-    when: "member(KAZ, CSTO) and not flag(guards_KAZ) and variable(guards_abroad) >= 1"
+    when: "status(KAZ, CSTO) == 'member' and not flag(guards_KAZ) and variable(guards_abroad) >= 1 and loyalty(KAZ) < 0.5"
     do:
       - propose_amendment: {organisation: CSTO, by: KAZ, set: {mandate_days: 14}}
       - shift: {affinity: [KAZ, CHN], by: 0.04}
@@ -238,7 +239,7 @@ events:
     title: "Moscow's television discovers the north of Kazakhstan"
     narrative: "Russian television began to question Kazakhstan's title to its north"
     hazard: 0.25
-    when: "crisis_open(invasion_2022) and grievance(RUS, KAZ) > 0.06"
+    when: "crisis_open(invasion_2022) and grievance(RUS, KAZ) > 0.06 and hardness(RUS) > -0.5"
     do:
       - shift: {grievance: [KAZ, RUS], by: 0.15}
       - shift: {affinity: [KAZ, RUS], by: -0.06}

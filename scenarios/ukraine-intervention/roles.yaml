@@ -12,7 +12,7 @@ events:
   zas_conditions_2022:
     title: "The Secretary General: 3,000 or 17,000, if Kyiv, the Security Council and every member agree"
     at: 2022-02-19
-    if: "crisis_open(donbas_line_2022)"
+    if: "crisis_open(donbas_line_2022) and fact(alliance)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: donbas_line_2022}
     source: "decisions.yaml donbas_2022; TASS 2022-02-19"
@@ -21,7 +21,7 @@ events:
     title: "Moscow names its allies as guarantors in the Istanbul draft"
     narrative: "Moscow named its allies as guarantors in a draft peace"
     at: 2022-04-05
-    if: "flag(kyiv_open) and crisis_open(invasion_2022) and fact(alliance)"
+    if: "flag(kyiv_open) and crisis_open(invasion_2022) and fact(alliance) and member(RUS, CSTO)"
     do:
       - offer_peacekeepers: {organisation: CSTO, crisis: invasion_2022}
     source: "judgement on the draft of 29 March 2022 (background: Belarus was named among possible guarantors)"
@@ -52,7 +52,7 @@ events:
             ask_for_words:
               title: "Ask the allies for a statement"
               narrative: "Russia asked its allies to condemn the Ukrainian incursion into its Kursk region"
-              weight: "0.6 + credibility(CSTO)"
+              weight: "(0.6 + credibility(CSTO)) * (1 + 0.8 * loyalty(RUS))"
               do:
                 - shift: {grievance: [RUS, KAZ], by: 0.05}
                 - shift: {grievance: [RUS, ARM], by: 0.05}
@@ -68,7 +68,7 @@ events:
     title: "Moscow asks its allies to recognise four regions as Russian"
     narrative: "Moscow asked its allies to recognise four Ukrainian regions as Russian"
     at: 2022-10-05
-    if: "crisis_open(invasion_2022) and fact(alliance)"
+    if: "crisis_open(invasion_2022) and fact(alliance) and member(RUS, CSTO) and hardness(RUS) > -0.5"
     do:
       - recognition: {by_request_of: RUS, organisation: CSTO, of: "Donetsk, Luhansk, Zaporizhzhia and Kherson as parts of Russia"}
     source: "ukraine_whatif.yaml annexed_land_as_treaty_land; Kazakhstan does not recognise (Wikipedia (2024))"
@@ -98,7 +98,7 @@ events:
     title: "Moscow asks its allies, one by one, for guards and patrols in quiet areas"
     narrative: "Moscow asked its allies, one by one, for troops to guard its rear"
     at: 2022-03-10
-    if: "crisis_open(invasion_2022) and fact(alliance)"
+    if: "crisis_open(invasion_2022) and fact(alliance) and member(RUS, CSTO) and hardness(RUS) > -0.5"
     do:
       - message: {text: "Bridges, depots and power stations: nothing that Almaty did not ask for, says Moscow."}
     source: >-
@@ -108,7 +108,7 @@ events:
     title: "Kazakhstan is asked for guards; it fears its north, where Moscow has voters too, and the pipelines that end in Europe"
     after: guards_asked_2022
     delay: 5
-    if: "member(KAZ, CSTO) and crisis_open(invasion_2022)"
+    if: "status(KAZ, CSTO) == 'member' and crisis_open(invasion_2022)"
     do:
       - choice:
           state: KAZ
@@ -121,7 +121,9 @@ events:
               title: "Refuse"
               narrative: "{state} refused Moscow a battalion to guard the rear of its front"
               text: "No mandate, and no request in due form."
-              weight: "2.0 + 2 * max(0, affinity(KAZ, USA)) + 0.5 * (1 - stability(KAZ)) + 1.5 * grievance_with(KAZ, CSTO)"
+              weight: >-
+                (2.0 + 2 * max(0, affinity(KAZ, USA)) + 0.5 * (1 - stability(KAZ)) + 1.5 * grievance_with(KAZ, CSTO)) * (1 - 0.8 *
+                loyalty(KAZ))
               do:
                 - shift: {grievance: [RUS, KAZ], by: 0.08}
                 - shift: {legitimacy: KAZ, by: 0.02}
@@ -135,7 +137,7 @@ events:
             send_guards:
               title: "Send a battalion"
               narrative: "{state} sent a battalion to guard bridges and stations behind Russia's front"
-              weight: "0.2 * (0.3 + dependence(KAZ, RUS) + max(0, affinity(KAZ, RUS)))"
+              weight: "0.2 * (0.3 + dependence(KAZ, RUS) + max(0, affinity(KAZ, RUS))) * (1 + 0.9 * loyalty(KAZ))"
               do:
                 - set: {flag: guards_KAZ, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -154,7 +156,8 @@ events:
     title: "Moscow asks Kazakhstan again, with a bill in its hand"
     hazard: 0.35
     when: >-
-      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KAZ) and member(KAZ, CSTO) and year >= 2023
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KAZ) and status(KAZ, CSTO) == 'member'
+      and year >= 2023 and hardness(RUS) > -0.5
     once: false
     cooldown: 400
     do:
@@ -168,14 +171,16 @@ events:
             refuse:
               title: "Refuse again"
               narrative: "{state} refused Moscow a battalion again, despite the threat of a trade ban"
-              weight: "2.6 + 2 * max(0, affinity(KAZ, USA)) + 1.5 * grievance_with(KAZ, CSTO) + 0.5 * variable(war_weariness)"
+              weight: >-
+                (2.6 + 2 * max(0, affinity(KAZ, USA)) + 1.5 * grievance_with(KAZ, CSTO) + 0.5 * variable(war_weariness)) * (1 -
+                0.8 * loyalty(KAZ))
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: KAZ, strength: 0.25}
                 - shift: {grievance: [RUS, KAZ], by: 0.05}
             send_guards:
               title: "Send a battalion"
               narrative: "{state} gave in to the threat of a trade ban and sent Russia a battalion"
-              weight: "0.2 * (0.3 + dependence(KAZ, RUS) + max(0, affinity(KAZ, RUS)))"
+              weight: "0.2 * (0.3 + dependence(KAZ, RUS) + max(0, affinity(KAZ, RUS))) * (1 + 0.9 * loyalty(KAZ))"
               do:
                 - set: {flag: guards_KAZ, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -192,7 +197,7 @@ events:
     title: "Belarus is asked for guards; it fears a front of its own and the squares of 2020"
     after: guards_asked_2022
     delay: 8
-    if: "member(BLR, CSTO) and crisis_open(invasion_2022)"
+    if: "status(BLR, CSTO) == 'member' and crisis_open(invasion_2022)"
     do:
       - choice:
           state: BLR
@@ -205,7 +210,9 @@ events:
               title: "Refuse"
               narrative: "{state} refused Moscow a battalion to guard the rear of its front"
               text: "No mandate, and no request in due form."
-              weight: "2.0 + 2 * max(0, affinity(BLR, USA)) + 0.5 * (1 - stability(BLR)) + 1.5 * grievance_with(BLR, CSTO)"
+              weight: >-
+                (2.0 + 2 * max(0, affinity(BLR, USA)) + 0.5 * (1 - stability(BLR)) + 1.5 * grievance_with(BLR, CSTO)) * (1 - 0.8 *
+                loyalty(BLR))
               do:
                 - shift: {grievance: [RUS, BLR], by: 0.08}
                 - shift: {legitimacy: BLR, by: 0.02}
@@ -219,7 +226,7 @@ events:
             send_guards:
               title: "Send a battalion"
               narrative: "{state} sent a battalion to guard bridges and stations behind Russia's front"
-              weight: "0.5 * (0.3 + dependence(BLR, RUS) + max(0, affinity(BLR, RUS)))"
+              weight: "0.5 * (0.3 + dependence(BLR, RUS) + max(0, affinity(BLR, RUS))) * (1 + 0.9 * loyalty(BLR))"
               do:
                 - set: {flag: guards_BLR, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -238,7 +245,8 @@ events:
     title: "Moscow asks Belarus again, with a bill in its hand"
     hazard: 0.35
     when: >-
-      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_BLR) and member(BLR, CSTO) and year >= 2023
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_BLR) and status(BLR, CSTO) == 'member'
+      and year >= 2023 and hardness(RUS) > -0.5
     once: false
     cooldown: 400
     do:
@@ -252,14 +260,16 @@ events:
             refuse:
               title: "Refuse again"
               narrative: "{state} refused Moscow a battalion again, despite the threat of a trade ban"
-              weight: "2.6 + 2 * max(0, affinity(BLR, USA)) + 1.5 * grievance_with(BLR, CSTO) + 0.5 * variable(war_weariness)"
+              weight: >-
+                (2.6 + 2 * max(0, affinity(BLR, USA)) + 1.5 * grievance_with(BLR, CSTO) + 0.5 * variable(war_weariness)) * (1 -
+                0.8 * loyalty(BLR))
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: BLR, strength: 0.25}
                 - shift: {grievance: [RUS, BLR], by: 0.05}
             send_guards:
               title: "Send a battalion"
               narrative: "{state} gave in to the threat of a trade ban and sent Russia a battalion"
-              weight: "0.5 * (0.3 + dependence(BLR, RUS) + max(0, affinity(BLR, RUS)))"
+              weight: "0.5 * (0.3 + dependence(BLR, RUS) + max(0, affinity(BLR, RUS))) * (1 + 0.9 * loyalty(BLR))"
               do:
                 - set: {flag: guards_BLR, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -276,7 +286,7 @@ events:
     title: "Kyrgyzstan is asked for guards; it fears a million workers in Russia, and the draft board that finds them"
     after: guards_asked_2022
     delay: 11
-    if: "member(KGZ, CSTO) and crisis_open(invasion_2022)"
+    if: "status(KGZ, CSTO) == 'member' and crisis_open(invasion_2022)"
     do:
       - choice:
           state: KGZ
@@ -289,7 +299,9 @@ events:
               title: "Refuse"
               narrative: "{state} refused Moscow a battalion to guard the rear of its front"
               text: "No mandate, and no request in due form."
-              weight: "2.0 + 2 * max(0, affinity(KGZ, USA)) + 0.5 * (1 - stability(KGZ)) + 1.5 * grievance_with(KGZ, CSTO)"
+              weight: >-
+                (2.0 + 2 * max(0, affinity(KGZ, USA)) + 0.5 * (1 - stability(KGZ)) + 1.5 * grievance_with(KGZ, CSTO)) * (1 - 0.8 *
+                loyalty(KGZ))
               do:
                 - shift: {grievance: [RUS, KGZ], by: 0.08}
                 - shift: {legitimacy: KGZ, by: 0.02}
@@ -303,7 +315,7 @@ events:
             send_guards:
               title: "Send a battalion"
               narrative: "{state} sent a battalion to guard bridges and stations behind Russia's front"
-              weight: "0.3 * (0.3 + dependence(KGZ, RUS) + max(0, affinity(KGZ, RUS)))"
+              weight: "0.3 * (0.3 + dependence(KGZ, RUS) + max(0, affinity(KGZ, RUS))) * (1 + 0.9 * loyalty(KGZ))"
               do:
                 - set: {flag: guards_KGZ, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -322,7 +334,8 @@ events:
     title: "Moscow asks Kyrgyzstan again, with a bill in its hand"
     hazard: 0.35
     when: >-
-      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KGZ) and member(KGZ, CSTO) and year >= 2023
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_KGZ) and status(KGZ, CSTO) == 'member'
+      and year >= 2023 and hardness(RUS) > -0.5
     once: false
     cooldown: 400
     do:
@@ -336,14 +349,16 @@ events:
             refuse:
               title: "Refuse again"
               narrative: "{state} refused Moscow a battalion again, despite the threat of a trade ban"
-              weight: "2.6 + 2 * max(0, affinity(KGZ, USA)) + 1.5 * grievance_with(KGZ, CSTO) + 0.5 * variable(war_weariness)"
+              weight: >-
+                (2.6 + 2 * max(0, affinity(KGZ, USA)) + 1.5 * grievance_with(KGZ, CSTO) + 0.5 * variable(war_weariness)) * (1 -
+                0.8 * loyalty(KGZ))
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: KGZ, strength: 0.25}
                 - shift: {grievance: [RUS, KGZ], by: 0.05}
             send_guards:
               title: "Send a battalion"
               narrative: "{state} gave in to the threat of a trade ban and sent Russia a battalion"
-              weight: "0.3 * (0.3 + dependence(KGZ, RUS) + max(0, affinity(KGZ, RUS)))"
+              weight: "0.3 * (0.3 + dependence(KGZ, RUS) + max(0, affinity(KGZ, RUS))) * (1 + 0.9 * loyalty(KGZ))"
               do:
                 - set: {flag: guards_KGZ, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -360,7 +375,7 @@ events:
     title: "Tajikistan is asked for guards; it fears its workers in Russia, and an Afghan border left bare"
     after: guards_asked_2022
     delay: 14
-    if: "member(TJK, CSTO) and crisis_open(invasion_2022)"
+    if: "status(TJK, CSTO) == 'member' and crisis_open(invasion_2022)"
     do:
       - choice:
           state: TJK
@@ -373,7 +388,9 @@ events:
               title: "Refuse"
               narrative: "{state} refused Moscow a battalion to guard the rear of its front"
               text: "No mandate, and no request in due form."
-              weight: "2.0 + 2 * max(0, affinity(TJK, USA)) + 0.5 * (1 - stability(TJK)) + 1.5 * grievance_with(TJK, CSTO)"
+              weight: >-
+                (2.0 + 2 * max(0, affinity(TJK, USA)) + 0.5 * (1 - stability(TJK)) + 1.5 * grievance_with(TJK, CSTO)) * (1 - 0.8 *
+                loyalty(TJK))
               do:
                 - shift: {grievance: [RUS, TJK], by: 0.08}
                 - shift: {legitimacy: TJK, by: 0.02}
@@ -387,7 +404,7 @@ events:
             send_guards:
               title: "Send a battalion"
               narrative: "{state} sent a battalion to guard bridges and stations behind Russia's front"
-              weight: "0.35 * (0.3 + dependence(TJK, RUS) + max(0, affinity(TJK, RUS)))"
+              weight: "0.35 * (0.3 + dependence(TJK, RUS) + max(0, affinity(TJK, RUS))) * (1 + 0.9 * loyalty(TJK))"
               do:
                 - set: {flag: guards_TJK, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -406,7 +423,8 @@ events:
     title: "Moscow asks Tajikistan again, with a bill in its hand"
     hazard: 0.35
     when: >-
-      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_TJK) and member(TJK, CSTO) and year >= 2023
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_TJK) and status(TJK, CSTO) == 'member'
+      and year >= 2023 and hardness(RUS) > -0.5
     once: false
     cooldown: 400
     do:
@@ -420,14 +438,16 @@ events:
             refuse:
               title: "Refuse again"
               narrative: "{state} refused Moscow a battalion again, despite the threat of a trade ban"
-              weight: "2.6 + 2 * max(0, affinity(TJK, USA)) + 1.5 * grievance_with(TJK, CSTO) + 0.5 * variable(war_weariness)"
+              weight: >-
+                (2.6 + 2 * max(0, affinity(TJK, USA)) + 1.5 * grievance_with(TJK, CSTO) + 0.5 * variable(war_weariness)) * (1 -
+                0.8 * loyalty(TJK))
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: TJK, strength: 0.25}
                 - shift: {grievance: [RUS, TJK], by: 0.05}
             send_guards:
               title: "Send a battalion"
               narrative: "{state} gave in to the threat of a trade ban and sent Russia a battalion"
-              weight: "0.35 * (0.3 + dependence(TJK, RUS) + max(0, affinity(TJK, RUS)))"
+              weight: "0.35 * (0.3 + dependence(TJK, RUS) + max(0, affinity(TJK, RUS))) * (1 + 0.9 * loyalty(TJK))"
               do:
                 - set: {flag: guards_TJK, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -444,7 +464,7 @@ events:
     title: "Armenia is asked for guards; it fears Azerbaijan, on the day when the Russians in Karabakh look away"
     after: guards_asked_2022
     delay: 17
-    if: "member(ARM, CSTO) and crisis_open(invasion_2022)"
+    if: "status(ARM, CSTO) == 'member' and crisis_open(invasion_2022)"
     do:
       - choice:
           state: ARM
@@ -457,7 +477,9 @@ events:
               title: "Refuse"
               narrative: "{state} refused Moscow a battalion to guard the rear of its front"
               text: "No mandate, and no request in due form."
-              weight: "2.0 + 2 * max(0, affinity(ARM, USA)) + 0.5 * (1 - stability(ARM)) + 1.5 * grievance_with(ARM, CSTO)"
+              weight: >-
+                (2.0 + 2 * max(0, affinity(ARM, USA)) + 0.5 * (1 - stability(ARM)) + 1.5 * grievance_with(ARM, CSTO)) * (1 - 0.8 *
+                loyalty(ARM))
               do:
                 - shift: {grievance: [RUS, ARM], by: 0.08}
                 - shift: {legitimacy: ARM, by: 0.02}
@@ -471,7 +493,7 @@ events:
             send_guards:
               title: "Send a battalion"
               narrative: "{state} sent a battalion to guard bridges and stations behind Russia's front"
-              weight: "0.1 * (0.3 + dependence(ARM, RUS) + max(0, affinity(ARM, RUS)))"
+              weight: "0.1 * (0.3 + dependence(ARM, RUS) + max(0, affinity(ARM, RUS))) * (1 + 0.9 * loyalty(ARM))"
               do:
                 - set: {flag: guards_ARM, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -490,7 +512,8 @@ events:
     title: "Moscow asks Armenia again, with a bill in its hand"
     hazard: 0.35
     when: >-
-      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_ARM) and member(ARM, CSTO) and year >= 2023
+      fired(guards_asked_2022) and crisis_open(invasion_2022) and not flag(guards_ARM) and status(ARM, CSTO) == 'member'
+      and year >= 2023 and hardness(RUS) > -0.5
     once: false
     cooldown: 400
     do:
@@ -504,14 +527,16 @@ events:
             refuse:
               title: "Refuse again"
               narrative: "{state} refused Moscow a battalion again, despite the threat of a trade ban"
-              weight: "2.6 + 2 * max(0, affinity(ARM, USA)) + 1.5 * grievance_with(ARM, CSTO) + 0.5 * variable(war_weariness)"
+              weight: >-
+                (2.6 + 2 * max(0, affinity(ARM, USA)) + 1.5 * grievance_with(ARM, CSTO) + 0.5 * variable(war_weariness)) * (1 -
+                0.8 * loyalty(ARM))
               do:
                 - pressure: {kind: trade_ban, from: RUS, on: ARM, strength: 0.25}
                 - shift: {grievance: [RUS, ARM], by: 0.05}
             send_guards:
               title: "Send a battalion"
               narrative: "{state} gave in to the threat of a trade ban and sent Russia a battalion"
-              weight: "0.1 * (0.3 + dependence(ARM, RUS) + max(0, affinity(ARM, RUS)))"
+              weight: "0.1 * (0.3 + dependence(ARM, RUS) + max(0, affinity(ARM, RUS))) * (1 + 0.9 * loyalty(ARM))"
               do:
                 - set: {flag: guards_ARM, to: true}
                 - shift: {variable: guards_abroad, by: 1}
@@ -529,7 +554,7 @@ events:
   belarus_decides_2022:
     title: "Minsk is asked to open the northern front with its own brigades"
     at: 2022-10-10
-    if: "crisis_open(invasion_2022)"
+    if: "crisis_open(invasion_2022) and hardness(RUS) > -0.5 and turn(BLR) < 0.5"
     do:
       - choice:
           state: BLR
@@ -547,7 +572,7 @@ events:
             join:
               title: "Cross the border"
               narrative: "Belarus sent its own brigades across the Ukrainian border"
-              weight: "0.15 + 0.3 * dependence(BLR, RUS)"
+              weight: "(0.15 + 0.3 * dependence(BLR, RUS)) * (1 + 0.9 * loyalty(BLR)) * (1 + 0.9 * hardness(BLR))"
               do:
                 - set: {flag: belarus_at_war, to: true}
                 - war_effort: {state: BLR, engaged: 0.6}
@@ -604,14 +629,16 @@ events:
             not_them:
               title: "Nobody from Moscow's alliance"
               narrative: "Ukraine refused to have any of Moscow's allies watch the ceasefire line"
-              weight: "2.5 + grievance(UKR, RUS)"
+              weight: "(2.5 + grievance(UKR, RUS)) * (1 + 0.8 * hardness(UKR))"
               do:
                 - shift: {affinity: [UKR, RUS], by: -0.02}
             steppe_only:
               title: "Kazakhs and Kyrgyz"
               narrative: "Ukraine accepted Kazakh and Kyrgyz monitors on the ceasefire line, under the United Nations"
               text: "Under the United Nations, and beside others."
-              weight: "0.6 + 2 * max(0, affinity(UKR, KAZ)) + 0.5 * variable(war_weariness) - 0.4 * variable(guards_abroad)"
+              weight: >-
+                (0.6 + 2 * max(0, affinity(UKR, KAZ)) + 0.5 * variable(war_weariness) - 0.4 * variable(guards_abroad)) * (1 - 0.8
+                * hardness(UKR))
               do:
                 - set: {flag: kyiv_open, to: true}
                 - shift: {affinity: [UKR, KAZ], by: 0.10}

@@ -24,6 +24,7 @@ events:
     title: "Russia invades Ukraine"
     narrative: "Russia launched a full-scale invasion of Ukraine"
     at: 2022-02-24
+    if: "hardness(RUS) > -0.5"
     crisis:
       kind: aggression
       target: UKR
@@ -73,7 +74,7 @@ events:
     title: "Kyiv and Moscow discuss neutrality with guarantors at Istanbul"
     narrative: "Kyiv and Moscow discussed a guaranteed neutrality at Istanbul"
     at: 2022-03-29
-    if: "crisis_open(invasion_2022)"
+    if: "crisis_open(invasion_2022) and hardness(RUS) < 1 and hardness(UKR) < 1"
     do:
       - set: {flag: kyiv_open, to: true}
     source: >-
@@ -83,7 +84,7 @@ events:
     title: "After Bucha Kyiv breaks off the talks"
     narrative: "Kyiv broke off the talks after the killings at Bucha"
     at: 2022-04-15
-    if: "fired(invasion_2022) and not flag(truce)"
+    if: "fired(invasion_2022) and not flag(truce) and fired(istanbul_2022)"
     do:
       - set: {flag: kyiv_open, to: false}
       - shift: {grievance: [UKR, RUS], by: 0.30}
@@ -93,7 +94,7 @@ events:
     title: "Russia calls up 300,000 reservists"
     narrative: "Russia called up 300,000 reservists for its war in Ukraine"
     at: 2022-09-21
-    if: "crisis_open(invasion_2022)"
+    if: "crisis_open(invasion_2022) and hardness(RUS) > -0.5"
     do:
       - war_effort: {state: RUS, engaged: 0.7}
       - shift: {stability: RUS, by: -0.05}
@@ -240,7 +241,7 @@ events:
     title: "Russia and Ukraine sign an armistice along the line"
     narrative: "Russia and Ukraine signed an armistice along the front line"
     hazard: 0.14
-    when: "crisis_open(invasion_2022) and year >= 2023 and variable(war_weariness) >= 0.4"
+    when: "crisis_open(invasion_2022) and year >= 2023 and variable(war_weariness) >= 0.4 + 0.2 * (hardness(RUS) + hardness(UKR))"
     do:
       - set: {flag: truce, to: true}
       - set: {flag: kyiv_open, to: true}
