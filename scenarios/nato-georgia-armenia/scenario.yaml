@@ -63,7 +63,7 @@ events:
     title: "Russia attacks a member of NATO"
     narrative: "Russia attacked Georgia, now a member of NATO"
     at: 2008-08-08
-    if: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO) and on_course(RUS) and not fired(georgia_war_2008)"
+    if: "affinity(RUS, GEO) < 0.2 and member(GEO, NATO) and hardness(RUS) > -0.5 and not fired(georgia_war_2008)"
     occurs: decided
     decider: RUS
     crisis:
