@@ -62,7 +62,7 @@ events:
               title: "Honour the clause"
               narrative: "{leader} honoured the Union tax, although Russia's deputies had never ratified it"
               text: "The Union collects for itself."
-              weight: "2.5 + affinity(RUS, UNI)"
+              weight: "(2.5 + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))"
               do:
                 - shift: {legitimacy: RUS, by: -0.06}
                 - shift: {affinity: [RUS, UNI], by: 0.15, lasting: true}
@@ -78,7 +78,7 @@ events:
               title: "Seize the tax offices"
               narrative: "{leader} seized the Union's tax offices in Russia and cut off its income"
               text: "The Union gets nothing, and it commands the army."
-              weight: "0.4 + grievance(RUS, UNI)"
+              weight: "(0.4 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
               do:
                 - set: {variable: tax-clause, to: 1}
                 - set: {withheld: [RUS, union], to: 1}

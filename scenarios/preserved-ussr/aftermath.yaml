@@ -33,21 +33,21 @@ events:
               narrative: "Russia pledged a share of its oil to the Union in return for a loan to pay its regions"
               text: "The regions are paid. The oil is not yours alone."
               if: "not fact(hostile-russia)"
-              weight: "2 + affinity(RUS, UNI)"
+              weight: "(2 + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))"
               do: [{set: {variable: resources-clause, to: 1}}, {shift: {revenue: union, by: 40}}]
             rockets:
               title: "Give the rockets back"
               narrative: "Russia, unable to pay both its regions and its rocket forces, returned the rockets to the Union"
               text: "The Union takes their payroll and the nuclear briefcase."
               if: "commands(RUS, rocket-forces)"
-              weight: "max(0, affinity(RUS, UNI) - variable(nationalists))"
+              weight: "max(0, affinity(RUS, UNI) - variable(nationalists)) * (1 + 0.9 * loyalty(RUS)) * (1 - 0.9 * hardness(RUS))"
               do: [{garrison: {id: rocket-forces, commander: UNI}}, {set: {variable: army-clause, to: 1}}]
             caucasus:
               title: "Stop paying for Chechnya"
               narrative: "Russia stopped the subsidies that had kept Chechnya in the federation, and Grozny went its own way"
               text: "The others are paid. Chechnya goes, and Kazan takes note."
               if: "fired(chechnya) and not flag(chechnya-lost) and not crisis_open(chechen-war)"
-              weight: 0.1
+              weight: "0.1 * (1 - 0.9 * hardness(RUS))"
               do:
                 - set: {flag: chechnya-lost, to: true}
                 - occupy: {piece: RU-CE, by: null}
@@ -79,27 +79,27 @@ events:
               narrative: "{leader} repaid what the south had lost in Moscow's banks"
               text: "They stay, and you give up nothing but cash."
               if: "balance(union) >= 900"
-              weight: "balance(union) / 200"
+              weight: "balance(union) / 200 * (1 - 0.5 * hardness(UNI)) * (1 + 0.5 * loyalty(UNI))"
               do: [{shift: {balance: union, by: -900}}]
             tax:
               title: "Give up the Union tax"
               narrative: "{leader} gave up the Union's tax to keep the south from leaving"
               text: "They stay. You live on contributions again."
               if: "variable(tax-clause) == 2"
-              weight: 0.2
+              weight: "0.2 * (1 - 0.9 * hardness(UNI))"
               do: [{set: {variable: tax-clause, to: 1}}, {shift: {variable: goodwill, by: 0.02}}]
             army:
               title: "Pay them with the army"
               narrative: "{leader} shared out the armed forces to keep the south from leaving"
               text: "They stay. All forces are shared out, the rockets to Russia."
               if: "variable(army-clause) > 0 and commands(UNI, rocket-forces)"
-              weight: "0.5 * (2 - variable(army-clause))"
+              weight: "0.5 * (2 - variable(army-clause)) * (1 - 0.9 * hardness(UNI)) * (1 - 0.5 * loyalty(UNI))"
               do: [{set: {variable: army-clause, to: 0}}, {shift: {variable: goodwill, by: 0.02}}]
             refuse:
               title: "Refuse"
               narrative: "{leader} refused to repay what the south had lost in Moscow's banks"
               text: "Russians approve. You may lose up to three republics."
-              weight: 1
+              weight: "1 + 0.9 * hardness(UNI)"
               do:
                 - shift: {opinion: [AZE, USS], by: -0.3}
                 - shift: {opinion: [TKM, USS], by: -0.3}
@@ -127,27 +127,27 @@ events:
               narrative: "{leader} called in Kazakhstan's favours in Moscow to have the south repaid"
               text: "The south is repaid, and Moscow owes you nothing."
               if: "debt(RUS, KAZ) + debt(UNI, KAZ) >= 0.3"
-              weight: 3
+              weight: "3 * (1 + 0.9 * loyalty(KAZ))"
               do: [{set: {debt: [RUS, KAZ], to: 0}}, {set: {debt: [UNI, KAZ], to: 0}}]
             pipeline:
               title: "Sell Russia your pipeline"
               narrative: "Kazakhstan sold its eastern pipeline to Russia to have the south repaid"
               text: "The south is repaid. Your own route is gone."
               if: "flag(kazakh-oil)"
-              weight: "opinion(KAZ, USS)"
+              weight: "opinion(KAZ, USS) * (1 + 0.9 * loyalty(KAZ))"
               do: [{set: {flag: kazakh-oil, to: false}}, {shift: {opinion: [RUS, USS], by: 0.05}}]
             turn:
               title: "Give up the rotation"
               narrative: "Kazakhstan agreed to end the rotating presidency, which was Russia's price for repaying the south"
               text: "The south is repaid. The presidency no longer rotates."
               if: "variable(presidency-clause) == 2"
-              weight: "opinion(KAZ, USS)"
+              weight: "opinion(KAZ, USS) * (1 + 0.9 * loyalty(KAZ))"
               do: [{set: {variable: presidency-clause, to: 0}}, {shift: {opinion: [RUS, USS], by: 0.04}}]
             aside:
               title: "Stand aside"
               narrative: "Kazakhstan stayed out of the quarrel between Moscow and the south"
               text: "You keep what you have, in what may be a smaller Union."
-              weight: 1
+              weight: "(1 - 0.9 * loyalty(KAZ)) * (0.1 if fact(unionist-KAZ) else 1)"
   south-repaid:
     on: {what: option_chosen, crisis: kazakh-mediation}
     if: "chosen(kazakh-mediation) != 'aside'"
@@ -178,13 +178,15 @@ events:
               title: "Leave the Union"
               narrative: "{state}, whose losses in the crash nobody would repay, declared its independence"
               text: "You take the garrison. Payments end in both directions."
-              weight: "0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))"
+              weight: >-
+                (0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))) * (1 - 0.9 * loyalty(it))
+                * (0.1 if affinity(it, UNI) >= 0.35 and not recorded_leader(it) else 1)
               do: [{leave: {organisation: USS, state: it}}]
             stay:
               title: "Back down"
               narrative: "{state} let its ultimatum lapse and wrote off its losses"
               text: "You stay, against your own streets."
-              weight: "dependence(it, UNI)"
+              weight: "dependence(it, UNI) * (1 + 0.9 * loyalty(it))"
               do: [{shift: {legitimacy: it, by: -0.06}}, {shift: {opinion: [it, USS], by: 0.1}}]
 
   officers-leave:
@@ -220,13 +222,14 @@ events:
               title: "Accept a Russian command"
               narrative: "Uzbekistan, unable to pay its Russian officers, accepted a Russian command while it trained its own"
               text: "For two years Russia pays the army, and it obeys Russia."
-              weight: "1 + affinity(UZB, RUS)"
+              if: "not at_war(UZB, RUS)"
+              weight: "(1 + affinity(UZB, RUS)) * (1 + 0.9 * loyalty(UZB))"
               do: [{garrison: {id: turkestan-district, commander: RUS}}]
             promote:
               title: "Promote your lieutenants"
               narrative: "{leader} let the Russian officers go and gave their regiments to Uzbek lieutenants"
               text: "The army stays yours. The exiles will attack, and may win."
-              weight: "readiness(UZB) / 2"
+              weight: "readiness(UZB) / 2 * (1 - 0.9 * loyalty(UZB))"
               do: [{shift: {readiness: UZB, by: -0.2}}]
   exiles-attack:
     title: "Exiles from Afghanistan invade Uzbekistan"

@@ -8,7 +8,7 @@ events:
   warheads:
     title: "Moscow and Washington ask Kyiv about the missiles on its soil"
     hazard: 2
-    when: "(not present(UNI) or (fired(taxes) and days_since(taxes) > 330)) and not member(UKR, USS)"
+    when: "(not present(UNI) or (fired(taxes) and days_since(taxes) > 330)) and not member(UKR, USS) and not at_war(RUS, UKR)"
     do:
       - choice:
           state: UKR
@@ -27,7 +27,7 @@ events:
                 Ukraine gave up the nuclear warheads on its soil and became an associate of the Union, in return for cheap gas
               text: "Cheap gas and a shared fleet. The warheads leave."
               if: "fact(union)"
-              weight: "0.2 + variable(gas-debt) + variable(goodwill)"
+              weight: "(0.2 + variable(gas-debt) + variable(goodwill)) * (1 + 0.9 * loyalty(UKR))"
               do:
                 - observer: {organisation: USS, state: UKR}
                 - garrison: {id: ukrainian-rockets, troops: 0}
@@ -43,7 +43,7 @@ events:
               narrative: "Ukraine traded the nuclear warheads on its soil for the cancellation of its gas debt to Russia"
               text: "The warheads leave, and the debt is cancelled."
               if: "flag(union-ended)"
-              weight: "0.5 + variable(gas-debt)"
+              weight: "(0.5 + variable(gas-debt)) * (1 - 0.45 * turn(UKR))"
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
                 - set: {variable: gas-debt, to: 0}
@@ -54,7 +54,9 @@ events:
               title: "Disarm for Western guarantees"
               narrative: "Ukraine gave up the nuclear warheads on its soil for Western money and guarantees"
               text: "Warheads leave, dollars come, and gas is at world prices."
-              weight: "1.2 + affinity(UKR, USA)"
+              weight: >-
+                (1.2 + affinity(UKR, USA)) * (1 + 0.45 * turn(UKR)) * (1 - 0.6 * hardness(UKR))
+                * (0.1 if fact(unionist-UKR) else 1)
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
                 - {set: {flag: western-loans, to: true}, if: "not fired(western-sanctions)"}
@@ -65,7 +67,9 @@ events:
               title: "Keep the warheads"
               narrative: "Ukraine defied both Moscow and Washington and kept the nuclear warheads on its soil"
               text: "Nobody will back a rising against you, or lend to you."
-              weight: "0.25 + grievance(UKR, RUS)"
+              weight: >-
+                (0.25 + grievance(UKR, RUS)) * (1 + 0.9 * hardness(UKR)) * (1 - 0.7 * loyalty(UKR))
+                * (0.1 if fact(unionist-UKR) else 1)
               do:
                 - garrison: {id: ukrainian-rockets, commander: UKR}
                 - shift: {legitimacy: UKR, by: 0.05}
@@ -86,7 +90,9 @@ events:
   ukraine-accedes:
     title: "Eastern Ukraine petitions for full membership of the Union"
     hazard: 0.1
-    when: "present(UNI) and status(UKR, USS) == 'observer' and variable(goodwill) > -0.03 and not flag(marshals)"
+    when: >-
+      present(UNI) and status(UKR, USS) == 'observer' and variable(goodwill) > -0.03 and not flag(marshals) and not fact(junta)
+      and not at_war(RUS, UKR) and not at_war(UNI, UKR)
     once: false
     cooldown: 2500
     do:
@@ -104,7 +110,7 @@ events:
               title: "Join"
               narrative: "Ukraine, urged on by its industrial east, opted for full membership of the Union"
               text: "You get a vote and pay a contribution."
-              weight: "0.4 + 0.2 * variable(currency-clause)"
+              weight: "(0.4 + 0.2 * variable(currency-clause)) * (1 + 0.9 * loyalty(UKR))"
               do:
                 - join: {organisation: USS, state: UKR}
                 - shift: {opinion: [UKR, USS], by: 0.1}
@@ -114,7 +120,7 @@ events:
               title: "Stay an associate"
               narrative: "Ukraine remained an associate, disappointing the eastern cities that had petitioned for full membership"
               text: "The east is disappointed."
-              weight: 1.0
+              weight: "(1 - 0.9 * loyalty(UKR)) * (0.1 if fact(unionist-UKR) else 1)"
               do: [{shift: {variable: crimean-unrest, by: 0.1}}]
 
   black-sea-settled:
@@ -159,7 +165,7 @@ events:
               title: "Close the valve"
               narrative: "{leader} cut off Ukraine's gas over a year of unpaid bills"
               text: "Ukraine freezes and pays. The West takes its side."
-              weight: "0.8 + variable(nationalists)"
+              weight: "(0.8 + variable(nationalists)) * (1 + 0.9 * hardness(RUS))"
               do:
                 - set: {flag: gas-cut, to: true}
                 - set: {variable: gas-debt, to: 0.2}
@@ -169,7 +175,7 @@ events:
               narrative: "{leader} rescheduled Ukraine's gas debt rather than close the valve"
               text: "Kyiv owes you a favour, and your voters notice."
               if: "not fact(hostile-russia)"
-              weight: "0.8 + affinity(RUS, UKR)"
+              weight: "(0.8 + affinity(RUS, UKR)) * (1 - 0.9 * hardness(RUS))"
               do:
                 - shift: {variable: gas-debt, by: -0.2}
                 - shift: {debt: [UKR, RUS], by: 0.2}
@@ -205,7 +211,7 @@ events:
               narrative: >-
                 Russia answered an appeal from Crimea's parliament with arms and volunteers, at the cost of its Western loans
               text: "A rising begins. Western loans stop. Republics draw away."
-              weight: "0.4 + variable(crimean-unrest) + boldness(RUS)"
+              weight: "(0.4 + variable(crimean-unrest) + boldness(RUS)) * (1 + 0.9 * hardness(RUS))"
               do:
                 - set: {flag: western-loans, to: false}
                 - shift: {variable: goodwill, by: -0.05}
@@ -218,7 +224,7 @@ events:
               narrative: "{leader} turned down Crimea's request to join Russia, which the nationalists called treason"
               text: "The nationalists call it treason."
               if: "not fact(hostile-russia)"
-              weight: "1.0 + affinity(RUS, UKR)"
+              weight: "(1.0 + affinity(RUS, UKR)) * (1 - 0.9 * hardness(RUS))"
               do:
                 - shift: {legitimacy: RUS, by: -0.05}
                 - shift: {variable: crimean-unrest, by: -0.2}
@@ -270,7 +276,7 @@ events:
               title: "North, through Russia"
               narrative: "{leader} chose to pipe the oil of Tengiz north through Russia"
               text: "Moscow earns the fees, and Russia has a stake in it."
-              weight: "0.3 + (opinion(KAZ, USS) + variable(goodwill)) + affinity(KAZ, RUS)"
+              weight: "(0.3 + (opinion(KAZ, USS) + variable(goodwill)) + affinity(KAZ, RUS)) * (1 + 0.9 * loyalty(KAZ))"
               do:
                 - shift: {revenue: union, by: 50}
                 - shift: {opinion: [RUS, USS], by: 0.07}
@@ -281,7 +287,8 @@ events:
               narrative: "{leader} chose to pipe the oil of Tengiz east to China, out of Moscow's reach"
               text: "The oil is yours. People ask what Moscow is for."
               if: "not disputed(KAZ, CHN)"
-              weight: "0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)"
+              weight: >-
+                (0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)) * (1 - 0.9 * loyalty(KAZ)) * (0.1 if fact(unionist-KAZ) else 1)
               do:
                 - set: {flag: kazakh-oil, to: true}
                 - shift: {legitimacy: KAZ, by: -0.04}
@@ -303,7 +310,7 @@ events:
     title: "Cossacks proclaim a republic in northern Kazakhstan"
     narrative: "Cossacks proclaimed a republic in northern Kazakhstan"
     hazard: 0.06
-    when: "variable(nationalists) == 1 and not member(KAZ, USS) and affinity(KAZ, RUS) < 0.35"
+    when: "variable(nationalists) == 1 and not member(KAZ, USS) and affinity(KAZ, RUS) < 0.35 and hardness(RUS) > -0.5"
     crisis:
       kind: insurgency
       target: KAZ
@@ -342,13 +349,13 @@ events:
               title: "Stay in the alliance"
               narrative: "Uzbekistan, which now had an army of its own, reviewed the security treaty and stayed in it"
               text: "The guarantee stands."
-              weight: "0.3 + affinity(UZB, RUS) + crises(UZB)"
+              weight: "(0.3 + affinity(UZB, RUS) + crises(UZB)) * (1 + 0.9 * loyalty(UZB))"
               do: [{shift: {debt: [RUS, UZB], by: 0.1}}]
             quit:
               title: "Leave the alliance"
               narrative: "Uzbekistan, which now had an army of its own, renounced the security treaty"
               text: "Washington is pleased. Nobody is bound to help you."
-              weight: "0.9 + grievance(UZB, RUS)"
+              weight: "(0.9 + grievance(UZB, RUS)) * (1 - 0.9 * loyalty(UZB)) * (1 + 0.3 * turn(UZB))"
               do:
                 - leave: {organisation: CSTO, state: UZB}
                 - shift: {affinity: [UZB, RUS], by: -0.2, lasting: true}
@@ -377,13 +384,13 @@ events:
               title: "Make the cotton barons pay"
               narrative: "{leader} made the cotton barons pay the Fergana valley's overdue pensions"
               text: "The road clears. Your hold on the provinces weakens."
-              weight: "3 * (1 - stability(UZB))"
+              weight: "3 * (1 - stability(UZB)) * (1 - 0.8 * hardness(UZB))"
               do: [{shift: {stability: UZB, by: -0.05}}]
             police:
               title: "Clear the road"
               narrative: "{leader} sent the police against unpaid pensioners near Andijan"
               text: "The valley will rise, and you may fall."
-              weight: "max(0.1, 4 * (stability(UZB) - 0.4))"
+              weight: "max(0.1, 4 * (stability(UZB) - 0.4)) * (1 + 0.9 * hardness(UZB))"
               do: [{shift: {legitimacy: UZB, by: -0.03}}]
   fergana-rising:
     title: "The Fergana valley rises over unpaid pensions"
@@ -438,7 +445,7 @@ events:
               narrative: "{leader}, called on by both Baku and Yerevan, lent Azerbaijan 5,000 men of the Union's 4th Army"
               text: "The 4th Army lends Azerbaijan 5,000 men."
               if: "commands(UNI, baku-army)"
-              weight: 0.8
+              weight: "0.8 * (1 + 0.8 * hardness(UNI))"
               do:
                 - enlist: {of: karabakh-war, side: challenger, men: 5000}
                 - shift: {opinion: [AZE, USS], by: 0.1}
@@ -457,7 +464,7 @@ events:
               title: "Stay out"
               narrative: "{leader}, called on by both Baku and Yerevan, kept the Union's army out of their war"
               text: "Azerbaijan asks what the Union is for."
-              weight: 0.8
+              weight: "0.8 * (1 - 0.5 * hardness(UNI)) * (1 - 0.5 * loyalty(UNI))"
               do:
                 - shift: {opinion: [AZE, USS], by: -0.15}
                 - shift: {credibility: USS, by: -0.08}
@@ -482,13 +489,13 @@ events:
               title: "Offer the districts"
               narrative: "Armenia offered to return the districts around Karabakh if Azerbaijan reopened the railway"
               text: "Baku will decide. Your veterans are outraged either way."
-              weight: "1.0 - stability(ARM)"
+              weight: "(1.0 - stability(ARM)) * (1 - 0.9 * hardness(ARM))"
               do: [{shift: {legitimacy: ARM, by: -0.05}}]
             dig:
               title: "Dig in instead"
               narrative: "Armenia rejected a plan to trade the districts around Karabakh for an end to the blockade, and dug in"
               text: "The line is stronger, and Baku angrier."
-              weight: "0.5 + grievance(ARM, AZE)"
+              weight: "(0.5 + grievance(ARM, AZE)) * (1 + 0.9 * hardness(ARM))"
               do:
                 - shift: {variable: karabakh-defences, by: 0.1}
                 - shift: {grievance: [AZE, ARM], by: 0.1}
@@ -508,7 +515,7 @@ events:
               title: "Accept"
               narrative: "Azerbaijan accepted the districts and reopened the railway to Armenia"
               text: "The trains run. Karabakh loses its buffer."
-              weight: "0.5 + (opinion(AZE, USS) + variable(goodwill)) + variable(karabakh-defences)"
+              weight: "(0.5 + (opinion(AZE, USS) + variable(goodwill)) + variable(karabakh-defences)) * (1 - 0.9 * hardness(AZE))"
               do:
                 - set: {flag: railway-open, to: true}
                 - occupy: {piece: AZ-AROUND-KARABAKH, by: AZE}
@@ -520,7 +527,7 @@ events:
               title: "All or nothing"
               narrative: "Azerbaijan refused any deal that left out Karabakh itself, and the blockade went on"
               text: "The blockade goes on."
-              weight: "0.6 + variable(oil-price) + grievance(AZE, ARM)"
+              weight: "(0.6 + variable(oil-price) + grievance(AZE, ARM)) * (1 + 0.9 * hardness(AZE))"
               do: [{shift: {grievance: [ARM, AZE], by: 0.1}}]
 
   baku-decides:
@@ -545,13 +552,13 @@ events:
               title: "Attack"
               narrative: "Azerbaijan resolved to retake Karabakh with the army that its oil had bought"
               text: "It is war."
-              weight: "1.6 - variable(karabakh-defences) - credibility(CSTO) + boldness(AZE)"
+              weight: "(1.6 - variable(karabakh-defences) - credibility(CSTO) + boldness(AZE)) * (1 + 0.9 * hardness(AZE))"
               do: [{shift: {opinion: [AZE, USS], by: -0.1}}]
             wait:
               title: "Wait"
               narrative: "Azerbaijan, rearmed with its oil money, decided against a new war for Karabakh"
               text: "The refugees wait too."
-              weight: "0.3 + (opinion(AZE, USS) + variable(goodwill))"
+              weight: "(0.3 + (opinion(AZE, USS) + variable(goodwill))) * (1 - 0.9 * hardness(AZE))"
               do: [{shift: {legitimacy: AZE, by: -0.03}}]
   karabakh_again:
     title: "Azerbaijan goes to war for Karabakh once more"
@@ -614,7 +621,7 @@ events:
               title: "Sign a treaty of autonomy"
               narrative: "{leader} answered Chechnya's declaration of independence with a treaty of autonomy"
               text: "No war, and Kazan will want more."
-              weight: 1.2
+              weight: "1.2 * (1 - 0.9 * hardness(RUS))"
               do:
                 - shift: {variable: tatar-ambition, by: 0.15}
                 - shift: {legitimacy: RUS, by: -0.04}
@@ -622,7 +629,7 @@ events:
               title: "Send troops"
               narrative: "{leader} answered Chechnya's declaration of independence by sending in troops"
               text: "Kazan takes the warning. The war may be lost."
-              weight: "0.5 + variable(nationalists) + troops_commanded(RUS) / 1000000"
+              weight: "(0.5 + variable(nationalists) + troops_commanded(RUS) / 1000000) * (1 + 0.9 * hardness(RUS))"
               do:
                 - shift: {variable: tatar-ambition, by: -0.15}
                 - shift: {variable: goodwill, by: -0.03}
@@ -631,7 +638,7 @@ events:
               title: "Let Chechnya go"
               narrative: "{leader} accepted Chechnya's declaration of independence"
               text: "Russia is smaller, and others have seen it."
-              weight: 0.07
+              weight: "0.07 * (1 - 0.9 * hardness(RUS))"
               do:
                 - set: {flag: chechnya-lost, to: true}
                 - occupy: {piece: RU-CE, by: null}
@@ -687,7 +694,7 @@ events:
               narrative: >-
                 Russia kept Tatarstan, which had voted to become a republic of the Union, by letting it keep all its taxes
               text: "It stays in Russia. Russians blame the Union for the price."
-              weight: "0.5 + variable(oil-price)"
+              weight: "(0.5 + variable(oil-price)) * (1 + 0.5 * hardness(RUS))"
               do:
                 - shift: {variable: tatar-ambition, by: -0.25}
                 - shift: {legitimacy: RUS, by: -0.05}
@@ -696,7 +703,7 @@ events:
               title: "Accept the vote"
               narrative: "Russia accepted Tatarstan's vote to become a republic of the Union in its own right"
               text: "Tatarstan leaves Russia and takes a seat in the Union."
-              weight: "0.4 + variable(tatar-ambition)"
+              weight: "(0.4 + variable(tatar-ambition)) * (1 - 0.9 * hardness(RUS)) * (1 + 0.5 * loyalty(RUS))"
               do:
                 - split: {state: RUS, into: {RUS: 0.975, TAT: 0.025}, pieces: {TAT: [RU-TA]}}
                 - join: {organisation: USS, state: TAT}

@@ -65,7 +65,7 @@ events:
     title: "Russia proposes that the alliance also answer threats from within"
     in_article: false
     at: 2005-06-23
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and hardness(RUS) > -0.5 and fact(alliance)"
     do:
       - propose_amendment: {organisation: CSTO, by: RUS, set: {in_case_of: {revolt: force}}}
     source: >-
@@ -75,7 +75,7 @@ events:
     title: "Moscow proposes that those who are willing may act for all"
     in_article: false
     at: 2005-06-24
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and hardness(RUS) > -0.5 and fact(alliance)"
     do:
       - propose_amendment: {organisation: CSTO, by: RUS, set: {votes: {use_of_force: {binds: willing}}}}
     source: "decisions.yaml amendments_2010; the council decides"
@@ -84,7 +84,7 @@ events:
     title: "Russia asks again for troops against threats from within"
     in_article: false
     at: 2010-12-10
-    if: "member(RUS, CSTO) and fact(alliance) and not troops_allowed(CSTO, revolt)"
+    if: "status(RUS, CSTO) == 'member' and hardness(RUS) > -0.5 and fact(alliance) and not troops_allowed(CSTO, revolt)"
     do:
       - propose_amendment: {organisation: CSTO, by: RUS, set: {in_case_of: {revolt: force}}}
     source: "decisions.yaml amendments_2010"
@@ -106,7 +106,7 @@ events:
     presumes: "member(TJK, CSTO)"
     plain_title: "The allies join their air defences"
     at: 1995-02-10
-    if: "fact(alliance) and member(BLR, CSTO) and member(KAZ, CSTO)"
+    if: "fact(alliance) and status(BLR, CSTO) == 'member' and status(KAZ, CSTO) == 'member'"
     do:
       - shift: {air_defence: CSTO, by: 0.15}
     source: "ksor.yaml other: agreement of 10 February 1995"
@@ -125,7 +125,9 @@ events:
     title: "Belarus, Kazakhstan and Armenia get regional systems of air defence"
     in_article: false
     at: 2013-01-30
-    if: "fired(joint_command_2001) and member(BLR, CSTO) and member(KAZ, CSTO) and member(ARM, CSTO)"
+    if: >-
+      fired(joint_command_2001) and status(BLR, CSTO) == 'member' and status(KAZ, CSTO) == 'member'
+      and status(ARM, CSTO) == 'member'
     do:
       - shift: {air_defence: CSTO, by: 0.10}
     source: "background, confidence high for the treaty with Kazakhstan of 30 January 2013"
@@ -157,7 +159,7 @@ events:
     title: "Russia sells its allies arms at its own prices"
     in_article: false
     at: 1994-01-01
-    if: "fact(alliance) and member(RUS, CSTO)"
+    if: "fact(alliance) and status(RUS, CSTO) == 'member' and loyalty(RUS) > -1"
     do:
       - set: {arms_discount: CSTO, to: 0.4}
     source: "decisions.yaml arms_prices_2004; 0.4 against 0.3 is a judgement: one arms industry"
@@ -206,181 +208,181 @@ events:
   shield_1994:
     title: "Shield-1994"
     at: 1994-09-07
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 3000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_1996:
     title: "Shield-1996"
     at: 1996-09-02
-    if: "member(KAZ, CSTO) and fact(alliance)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 2500}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_1998:
     title: "Shield-1998"
     at: 1998-09-04
-    if: "member(BLR, CSTO) and fact(alliance)"
+    if: "status(BLR, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 3000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2000:
     title: "Shield-2000"
     at: 2000-09-06
-    if: "member(KGZ, CSTO) and fact(alliance)"
+    if: "status(KGZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 2000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2001:
     title: "Shield-2001"
     at: 2001-09-07
-    if: "member(TJK, CSTO) and fact(alliance)"
+    if: "status(TJK, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 2000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2002:
     title: "Shield-2002"
     at: 2002-09-01
-    if: "member(KAZ, CSTO) and fact(alliance)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3000}}]
     source: "judgement after the exercises of ksor.yaml"
 
   shield_2004:
     title: "Shield-2004"
     at: 2004-09-03
-    if: "member(KGZ, CSTO) and fact(alliance)"
+    if: "status(KGZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2005:
     title: "Shield-2005"
     at: 2005-09-04
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 3500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2006:
     title: "Shield-2006"
     at: 2006-09-05
-    if: "member(BLR, CSTO) and fact(alliance)"
+    if: "status(BLR, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2007:
     title: "Shield-2007"
     at: 2007-09-06
-    if: "member(TJK, CSTO) and fact(alliance)"
+    if: "status(TJK, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2008:
     title: "Shield-2008"
     at: 2008-09-07
-    if: "member(ARM, CSTO) and fact(alliance)"
+    if: "status(ARM, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: ARM, troops: 4000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2009:
     title: "Shield-2009"
     at: 2009-09-01
-    if: "member(KAZ, CSTO) and fact(alliance)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 7000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2010:
     title: "Shield-2010"
     at: 2010-09-02
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 4000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2011:
     title: "Shield-2011"
     at: 2011-09-03
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 10000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2012:
     title: "Shield-2012"
     at: 2012-09-04
-    if: "member(ARM, CSTO) and fact(alliance)"
+    if: "status(ARM, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: ARM, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2013:
     title: "Shield-2013"
     at: 2013-09-05
-    if: "member(BLR, CSTO) and fact(alliance)"
+    if: "status(BLR, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2014:
     title: "Shield-2014"
     at: 2014-09-06
-    if: "member(KAZ, CSTO) and fact(alliance)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2015:
     title: "Shield-2015"
     at: 2015-09-07
-    if: "member(RUS, CSTO) and fact(alliance)"
+    if: "status(RUS, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: RUS, troops: 5000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2016:
     title: "Shield-2016"
     at: 2016-09-01
-    if: "member(KGZ, CSTO) and fact(alliance)"
+    if: "status(KGZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2017:
     title: "Shield-2017"
     at: 2017-09-02
-    if: "member(TJK, CSTO) and fact(alliance)"
+    if: "status(TJK, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 5000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2018:
     title: "Shield-2018"
     at: 2018-09-03
-    if: "member(KAZ, CSTO) and fact(alliance)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2019:
     title: "Shield-2019"
     at: 2019-09-04
-    if: "member(TJK, CSTO) and fact(alliance)"
+    if: "status(TJK, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 3500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2021:
     title: "Shield-2021"
     at: 2021-09-06
-    if: "member(KGZ, CSTO) and fact(alliance)"
+    if: "status(KGZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KGZ, troops: 4000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2022:
     title: "Shield-2022"
     at: 2022-09-07
-    if: "member(KAZ, CSTO) and fact(alliance)"
+    if: "status(KAZ, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: KAZ, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2023:
     title: "Shield-2023"
     at: 2023-09-01
-    if: "member(BLR, CSTO) and fact(alliance)"
+    if: "status(BLR, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: BLR, troops: 2500}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"
 
   shield_2024:
     title: "Shield-2024"
     at: 2024-09-02
-    if: "member(TJK, CSTO) and fact(alliance)"
+    if: "status(TJK, CSTO) == 'member' and fact(alliance)"
     do: [{exercise: {organisation: CSTO, host: TJK, troops: 3000}}]
     source: "ksor.yaml exercises, in name and host freely; size within its range"

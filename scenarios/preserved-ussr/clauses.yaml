@@ -190,7 +190,7 @@ events:
               narrative: "{leader} borrowed in the West to meet the Union's payroll"
               text: "A year's breathing space. The interest stays in the budget."
               if: "flag(western-loans)"
-              weight: "1.5 + affinity(UNI, USA)"
+              weight: "(1.5 + affinity(UNI, USA)) * (1 + 0.45 * turn(UNI)) * (1 - 0.5 * hardness(UNI))"
               do:
                 - shift: {balance: union, by: 1100}
                 - shift: {spending: union, by: 15}
@@ -200,7 +200,7 @@ events:
               narrative: "{leader} closed Union ministries for lack of money"
               text: "The Union costs less and does less."
               if: "spending(union) >= 70"
-              weight: 1.0
+              weight: "1 - 0.5 * loyalty(UNI)"
               do:
                 - shift: {spending: union, by: -60}
                 - shift: {variable: goodwill, by: -0.02}
@@ -210,7 +210,7 @@ events:
               narrative: "{leader} printed roubles to pay the Union's officers"
               text: "The officers are paid, in roubles that buy less."
               if: "variable(currency-clause) == 1"
-              weight: 1.0
+              weight: "1 + 0.5 * hardness(UNI)"
               do:
                 - shift: {balance: union, by: 900}
                 - shift: {variable: inflation, by: 0.25}
@@ -218,7 +218,7 @@ events:
               title: "Let the officers wait"
               narrative: "{leader}, faced with an empty treasury, let the officers wait for their pay"
               text: "Nothing is cut, and back pay grows."
-              weight: 0.7
+              weight: "0.7 * (1 - 0.7 * hardness(UNI))"
 
   full-till:
     title: "The Union has money to spare"
@@ -242,7 +242,7 @@ events:
               narrative: "{leader} used a budget surplus to lower Russia's contribution"
               text: "Russians see the Union give something back."
               if: "contribution(RUS, union) > 70"
-              weight: "1.6 - (opinion(RUS, USS) + variable(goodwill))"
+              weight: "(1.6 - (opinion(RUS, USS) + variable(goodwill))) * (1 - 0.5 * hardness(UNI))"
               do:
                 - shift: {contribution: [RUS, union], by: -60}
                 - shift: {opinion: [RUS, USS], by: 0.04}
@@ -251,7 +251,7 @@ events:
               title: "Pay one Union pension"
               narrative: "{leader} used a budget surplus to introduce one pension from Brest to the Pamirs"
               text: "The same sum from Brest to the Pamirs, for ever."
-              weight: 1.0
+              weight: "1 + 0.5 * loyalty(UNI)"
               do:
                 - shift: {spending: union, by: 70}
                 - shift: {variable: goodwill, by: 0.04}
@@ -327,6 +327,6 @@ events:
     title: "Western banks lend to the Union again"
     narrative: "Western banks began to lend to the Union again"
     hazard: 0.12
-    when: "present(UNI) and not flag(western-loans) and not flag(marshals)"
+    when: "present(UNI) and not flag(western-loans) and not flag(marshals) and not fact(junta)"
     once: false
     do: [{set: {flag: western-loans, to: true}}]

@@ -65,6 +65,7 @@ events:
     hazard: 0.1
     when: >-
       fired(kabul-falls) and days_since(kabul-falls) < 3000 and not commands(UNI, dushanbe-division) and regime(AFG) == 'party'
+      and hardness(AFG) > -0.5
     occurs: decided
     decider: AFG
     crisis: {kind: aggression, target: TJK, aggressor: AFG, intensity: 0.6, external: 0.95, clarity: 0.85,

@@ -25,7 +25,7 @@ events:
     title: "Belarus is asked to accede to the security treaty"
     in_article: false
     at: 1993-03-18
-    if: "not member(BLR, CSTO) and status(BLR, CSTO) != 'signatory'"
+    if: "not member(BLR, CSTO) and status(BLR, CSTO) != 'signatory' and members(CSTO) > 0"
     do: [{invite: {organisation: CSTO, state: BLR}}]
 
   treaty_in_force_1993:

@@ -19,6 +19,7 @@ events:
     title: "NATO expands into Central Europe"
     narrative: "NATO expanded into Central Europe"
     at: 1999-03-12
+    if: "fact(nato)"
     do:
       - shift: {variable: nato_weight, by: 0.12}
       - shift: {affinity: [RUS, USA], by: -0.12, lasting: true}
@@ -27,6 +28,7 @@ events:
     title: "NATO takes in seven more, three of them once Soviet republics"
     narrative: "NATO admitted seven more states, three of them former Soviet republics"
     at: 2004-03-29
+    if: "fact(nato)"
     presumes: "not fired(western-sanctions)"
     plain_title: "NATO expands further east"
     do:
@@ -36,7 +38,9 @@ events:
   ranks_close:
     title: "As NATO comes nearer, the allies join their air defences"
     narrative: "the allies answered NATO's advance by joining their air defences"
-    when: "variable(nato_weight) > 0.5 and fact(alliance) and members(CSTO) >= 4"
+    when: >-
+      variable(nato_weight) > 0.5 and fact(alliance) and members(CSTO) >= 4 and fact(nato) and not member(RUS, NATO)
+      and turn(RUS) < 0.5
     do:
       - shift: {air_defence: CSTO, by: 0.10}
       - shift: {cohesion: CSTO, by: 0.03}
@@ -45,7 +49,9 @@ events:
     title: "Alarmed by Moscow, NATO makes Ukraine a partner"
     narrative: "NATO, alarmed by Moscow, made Ukraine a partner"
     hazard: 0.3
-    when: "variable(nato_weight) > 0.65 and chosen(warheads) == 'disarm' and not member(UKR, USS) and not member(UKR, CSTO)"
+    when: >-
+      variable(nato_weight) > 0.65 and chosen(warheads) == 'disarm' and not member(UKR, USS) and not member(UKR, CSTO)
+      and fact(nato) and not member(UKR, NATO) and not member(RUS, NATO) and loyalty(UKR) < 0.5 and turn(UKR) > -0.5
     do:
       - partner: {organisation: NATO, state: UKR}
       - shift: {grievance: [RUS, UKR], by: 0.15}
@@ -81,7 +87,7 @@ events:
     hazard: 0.15
     when: >-
       affinity(RUS, CHN) > 0.2 and (chosen(china-offers-KAZ) == 'take' or chosen(china-offers-KGZ) == 'take' or
-      chosen(china-offers-UZB) == 'take')
+      chosen(china-offers-UZB) == 'take') and not at_war(RUS, CHN)
     do:
       - create: {organisation: SCO}
       - in_force: {organisation: SCO}
@@ -108,7 +114,7 @@ events:
     for: [KAZ, KGZ, UZB, TKM]
     title: "{it} receives an offer of credit from Beijing"
     hazard: 0.08
-    when: "year >= 1999 and not disputed(it, CHN)"
+    when: "year >= 1999 and not disputed(it, CHN) and not at_war(it, CHN)"
     once: false
     cooldown: 3600
     do:
@@ -125,7 +131,7 @@ events:
               title: "Take the credit"
               narrative: "{state} took Chinese credit for a railway, in return for gas and minerals"
               text: "The railway is built, and Moscow matters less."
-              weight: "0.7 + affinity(it, CHN) + 1.5 * grievance(it, RUS)"
+              weight: "(0.7 + affinity(it, CHN) + 1.5 * grievance(it, RUS)) * (1 - 0.8 * loyalty(it))"
               do:
                 - shift: {affinity: [it, CHN], by: 0.1, lasting: true}
                 - shift: {dependence: [it, RUS], by: -0.05, lasting: true}
@@ -135,14 +141,14 @@ events:
               title: "Wait for Moscow"
               narrative: "{state} turned down Chinese credit out of loyalty to Moscow"
               text: "Russia owes you a favour."
-              weight: "0.5 + affinity(it, RUS) + 0.5 * dependence(it, RUS)"
+              weight: "(0.5 + affinity(it, RUS) + 0.5 * dependence(it, RUS)) * (1 + 0.8 * loyalty(it))"
               do: [{shift: {debt: [RUS, it], by: 0.1}}]
 
   turkey-offers:
     for: [AZE, KAZ, UZB]
     title: "{it} receives an offer of schools and arms from Ankara"
     hazard: 0.08
-    when: "year >= 1993 and not disputed(it, TUR)"
+    when: "year >= 1993 and not disputed(it, TUR) and not at_war(it, TUR)"
     once: false
     cooldown: 4500
     do:
@@ -157,7 +163,7 @@ events:
               title: "Accept"
               narrative: "{state} accepted Turkish schoolbooks and military instructors"
               text: "Better officers, who think less of Moscow."
-              weight: "0.6 + affinity(it, TUR) + 1.5 * grievance(it, RUS)"
+              weight: "(0.6 + affinity(it, TUR) + 1.5 * grievance(it, RUS)) * (1 - 0.8 * loyalty(it))"
               do:
                 - shift: {affinity: [it, TUR], by: 0.1, lasting: true}
                 - shift: {readiness: it, by: 0.04}
@@ -166,5 +172,5 @@ events:
               title: "Decline with thanks"
               narrative: "{state} declined Turkey's offer of schools and arms"
               text: "Russia owes you a favour."
-              weight: "0.5 + affinity(it, RUS) + 0.5 * dependence(it, RUS)"
+              weight: "(0.5 + affinity(it, RUS) + 0.5 * dependence(it, RUS)) * (1 + 0.8 * loyalty(it))"
               do: [{shift: {debt: [RUS, it], by: 0.1}}]

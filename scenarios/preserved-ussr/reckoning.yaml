@@ -72,7 +72,7 @@ events:
               narrative: "{leader} gave Russia the nuclear forces in return for paying the Soviet debt"
               text: "Russia takes the debt and the nuclear briefcase."
               if: "commands(UNI, rocket-forces) and variable(tax-clause) < 2"
-              weight: "2.2 - variable(army-clause)"
+              weight: "(2.2 - variable(army-clause)) * (1 - 0.9 * hardness(UNI)) * (1 - 0.5 * loyalty(UNI))"
               do:
                 - garrison: {id: rocket-forces, commander: RUS}
                 - shift: {opinion: [RUS, USS], by: 0.05}
@@ -81,7 +81,7 @@ events:
               narrative: "{leader} paid the Soviet debt with the money that had been promised to Central Asia"
               text: "Russians are pleased. The south asks why it stays."
               if: "transfer(UZB, union) >= 40 and member(UZB, USS)"
-              weight: 1.4
+              weight: "1.4 * (1 - 0.5 * loyalty(UNI))"
               do:
                 - shift: {transfer: [UZB, union], by: -40}
                 - shift: {spending: union, by: 40}
@@ -94,7 +94,7 @@ events:
               title: "Default"
               narrative: "{leader} defaulted on the Soviet debt, and the banks seized the Union's accounts"
               text: "Accounts are seized. Russia may take over the rockets' pay."
-              weight: 0.2
+              weight: "0.2 * (1 + 0.9 * hardness(UNI)) * (1 - 0.45 * turn(UNI))"
               do:
                 - set: {balance: union, to: 0}
                 - set: {flag: western-loans, to: false}
@@ -122,7 +122,9 @@ events:
               title: "Take over their pay"
               narrative: "Russia took over the pay of the bankrupt Union's rocket forces"
               text: "In nine months they will obey you. Your voters pay."
-              weight: "2 + variable(nationalists) - 3 * affinity(RUS, UNI)"
+              weight: >-
+                (2 + variable(nationalists) - 3 * affinity(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.5 * hardness(RUS))
+                * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - garrison: {id: rocket-forces, payer: RUS}
                 - shift: {legitimacy: RUS, by: -0.04}
@@ -131,7 +133,7 @@ events:
               title: "Leave them to the Kremlin"
               narrative: "Russia left the rocket forces to the bankrupt Union"
               text: "The Kremlin owes you a favour."
-              weight: "0.5 + affinity(RUS, UNI)"
+              weight: "(0.5 + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))"
               do: [{shift: {debt: [UNI, RUS], by: 0.2}}]
   army-divided-again:
     title: "With the rockets in Russian hands, the Union no longer has one army"
@@ -162,7 +164,8 @@ events:
               title: "Sell it to the Russians"
               narrative: "Kazakhstan sold its unfinished eastern pipeline to a Russian company, which turned it north"
               text: "The debt is gone, and so is your own route."
-              weight: "0.4 + affinity(KAZ, RUS)"
+              if: "not at_war(KAZ, RUS)"
+              weight: "(0.4 + affinity(KAZ, RUS)) * (1 + 0.9 * loyalty(KAZ))"
               do:
                 - set: {flag: kazakh-oil, to: false}
                 - shift: {opinion: [RUS, USS], by: 0.05}
@@ -171,7 +174,8 @@ events:
               narrative: "Kazakhstan paid for its pipeline with the money that it owed the Union"
               text: "Baku and Ashgabat have oil and gas too, and may leave."
               if: "present(UNI) and member(KAZ, USS) and contribution(KAZ, union) > 0"
-              weight: "1.1 - (opinion(KAZ, USS) + variable(goodwill))"
+              weight: >-
+                (1.1 - (opinion(KAZ, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(KAZ)) * (0.1 if fact(unionist-KAZ) else 1)
               do:
                 - set: {contribution: [KAZ, union], to: 0}
                 - shift: {opinion: [AZE, USS], by: -0.25}
@@ -180,7 +184,7 @@ events:
               title: "Freeze wages and pensions"
               narrative: "Kazakhstan froze wages and pensions to finish its pipeline to China"
               text: "The pipe is yours. An unpopular government may not survive."
-              weight: "2 * legitimacy(KAZ)"
+              weight: "2 * legitimacy(KAZ) * (1 + 0.5 * hardness(KAZ))"
               do:
                 - shift: {legitimacy: KAZ, by: -0.15}
                 - shift: {stability: KAZ, by: -0.08}
@@ -211,13 +215,13 @@ events:
               narrative: "Uzbekistan promised Moscow more cotton in return for larger transfers"
               text: "Your transfers rise. The granaries stay empty."
               if: "present(UNI) and member(UZB, USS)"
-              weight: "2 * dependence(UZB, UNI)"
+              weight: "2 * dependence(UZB, UNI) * (1 + 0.9 * loyalty(UZB))"
               do: [{shift: {transfer: [UZB, union], by: 30}}]
             export:
               title: "Sell cotton for dollars"
               narrative: "Uzbekistan sold its cotton abroad and put the dollars aside for its army"
               text: "You can pay officers in a crash. The granaries stay empty."
-              weight: 0.4
+              weight: "0.4 * (1 - 0.9 * loyalty(UZB)) * (0.1 if fact(unionist-UZB) else 1)"
               do: [{shift: {grievance: [RUS, UZB], by: 0.1}}]
   hungry-valley:
     title: "The crash leaves the Fergana valley without wages"
@@ -245,21 +249,21 @@ events:
               narrative: "{leader} went to the hungry Fergana valley and persuaded it to wait for the harvest"
               text: "You spend the trust that you have earned."
               if: "legitimacy(UZB) >= 0.45"
-              weight: 3
+              weight: "3 * (1 - 0.8 * hardness(UZB))"
               do: [{shift: {legitimacy: UZB, by: -0.1}}]
             advance:
               title: "Mortgage your transfers"
               narrative: "Uzbekistan fed the Fergana valley by mortgaging its transfers from the Union"
               text: "The valley eats. You will pay in more than you receive."
               if: "present(UNI) and member(UZB, USS) and transfer(UZB, union) > contribution(UZB, union)"
-              weight: 1.5
+              weight: "1.5 * (1 + 0.7 * loyalty(UZB))"
               do: [{set: {transfer: [UZB, union], to: 0}}, {shift: {spending: union, by: 60}}]
             russia:
               title: "Put the army under Russia"
               narrative: "Uzbekistan placed its army under Russian command in return for grain and order in the Fergana valley"
               text: "Russia keeps order, and the Turkestan district."
-              if: "commands(UZB, turkestan-district)"
-              weight: "0.5 + 2 * affinity(UZB, RUS)"
+              if: "commands(UZB, turkestan-district) and not at_war(UZB, RUS)"
+              weight: "(0.5 + 2 * affinity(UZB, RUS)) * (1 + 0.9 * loyalty(UZB))"
               do:
                 - garrison: {id: turkestan-district, commander: RUS}
                 - shift: {dependence: [UZB, RUS], by: 0.1, lasting: true}
@@ -267,7 +271,8 @@ events:
               title: "Face the rising"
               narrative: "{leader} made no concession to the hungry Fergana valley"
               text: "You give up nothing, and may lose everything."
-              weight: "max(0.1, 4 * (stability(UZB) - 0.4))"   # only a government in firm control takes the risk
+              # only a government in firm control takes the risk
+              weight: "max(0.1, 4 * (stability(UZB) - 0.4)) * (1 + 0.9 * hardness(UZB))"
               do: [{shift: {legitimacy: UZB, by: -0.1}}, {shift: {stability: UZB, by: -0.05}}]
   valley-rises:
     title: "The Fergana valley rises and marches on Tashkent"
@@ -280,7 +285,7 @@ events:
     title: "Moscow demands Ukraine's gas debt by New Year"
     after: crash
     delay: 120
-    if: "variable(gas-debt) > 0.5 and not member(UKR, USS)"
+    if: "variable(gas-debt) > 0.5 and not member(UKR, USS) and not at_war(RUS, UKR) and hardness(RUS) > -0.5 and turn(RUS) < 0.5"
     do:
       - choice:
           state: UKR
@@ -297,7 +302,7 @@ events:
               narrative: "Ukraine became an associate of the Union to have its gas debt written off"
               text: "The debt is written off. You have a chair in Moscow."
               if: "present(UNI) and status(UKR, USS) == 'outside'"
-              weight: 0.2
+              weight: "0.2 * (1 + 0.9 * loyalty(UKR))"
               do:
                 - observer: {organisation: USS, state: UKR}
                 - set: {variable: gas-debt, to: 0}
@@ -307,7 +312,7 @@ events:
               narrative: "Ukraine paid for its gas by handing Crimea's ports to Russian companies"
               text: "The gas flows. Crimea's wages come from Moscow."
               if: "not flag(crimea-lost) and variable(crimean-unrest) < 0.4"
-              weight: 1.0
+              weight: "(1 + 0.7 * loyalty(UKR)) * (1 - 0.5 * hardness(UKR))"
               do:
                 - shift: {variable: gas-debt, by: -0.4}
                 - shift: {variable: crimean-unrest, by: 0.3}
@@ -315,7 +320,7 @@ events:
               title: "Offer nothing"
               narrative: "Ukraine refused to pay for its gas in kind, and Russia closed the valve"
               text: "The gas stops. The West takes your side."
-              weight: 1.0
+              weight: "(1 - 0.9 * loyalty(UKR)) * (1 + 0.3 * turn(UKR)) * (0.1 if fact(unionist-UKR) else 1)"
               do:
                 - set: {flag: gas-cut, to: true}
                 - set: {variable: gas-debt, to: 0.2}

@@ -1,21 +1,24 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # What every republic faces: its garrison, the rouble, and whether to stay. Its support for the Union is `opinion(it, USS)` plus
 # `goodwill`.
-# `drift` is the yearly rate at which a republic's own politics cost it five points.
+# `drift` is the yearly rate at which a republic's own politics cost it five points. A nationalist government campaigns against
+# the Union and multiplies that rate, and a loyalist one all but stops it. `unionist` names the republic's fact in facts.yaml.
 
 events:
-  belarus: {like: republic, with: {it: BLR, troops: belarus-district, drift: 0.08}}
-  kazakhstan: {like: republic, with: {it: KAZ, troops: steppe-army, drift: 0.13}}
-  kyrgyzstan: {like: republic, with: {it: KGZ, troops: mountain-division, drift: 0.10}}
-  tajikistan: {like: republic, with: {it: TJK, troops: dushanbe-division, drift: 0.08}}
-  uzbekistan: {like: republic, with: {it: UZB, troops: turkestan-district, drift: 0.20}}
-  turkmenistan: {like: republic, with: {it: TKM, troops: desert-corps, drift: 0.22}}
-  azerbaijan: {like: republic, with: {it: AZE, troops: baku-army, drift: 0.18}}
-  ukraine: {like: republic, with: {it: UKR, troops: black-sea-fleet, drift: 0.22}}
+  belarus: {like: republic, with: {it: BLR, troops: belarus-district, drift: 0.08, unionist: unionist-BLR}}
+  kazakhstan: {like: republic, with: {it: KAZ, troops: steppe-army, drift: 0.13, unionist: unionist-KAZ}}
+  kyrgyzstan: {like: republic, with: {it: KGZ, troops: mountain-division, drift: 0.10, unionist: unionist-KGZ}}
+  tajikistan: {like: republic, with: {it: TJK, troops: dushanbe-division, drift: 0.08, unionist: unionist-TJK}}
+  uzbekistan: {like: republic, with: {it: UZB, troops: turkestan-district, drift: 0.20, unionist: unionist-UZB}}
+  turkmenistan: {like: republic, with: {it: TKM, troops: desert-corps, drift: 0.22, unionist: unionist-TKM}}
+  azerbaijan: {like: republic, with: {it: AZE, troops: baku-army, drift: 0.18, unionist: unionist-AZE}}
+  ukraine: {like: republic, with: {it: UKR, troops: black-sea-fleet, drift: 0.22, unionist: unionist-UKR}}
 
 templates:
   republic:
-    hazard: drift
+    hazard:
+      per_year: drift
+      times: "(12 if loyalty(it) < -0.5 else 1 - 0.9 * loyalty(it)) * (0.1 if fact(unionist) else 1)"
     when: "member(it, USS)"
     once: false
     do: [{shift: {opinion: [it, USS], by: -0.05}}]
@@ -74,7 +77,8 @@ templates:
                     {state} took over the wages, and with them the loyalty, of an unpaid Union garrison that had blocked the
                     railway
                   text: "While you pay, they obey you. Your budget feels it."
-                  weight: "1.6 - (opinion(it, USS) + variable(goodwill))"
+                  weight: >-
+                    (1.6 - (opinion(it, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(it)) * (0.1 if fact(unionist) else 1)
                   do:
                     - garrison: {id: troops, payer: it}
                     - shift: {legitimacy: it, by: -0.03}
@@ -83,7 +87,7 @@ templates:
                   title: "Advance the money to the Union"
                   narrative: "{state} advanced the back pay of a Union garrison that had blocked the railway"
                   text: "The back pay is cleared, and the Union owes you a favour."
-                  weight: "0.3 + (opinion(it, USS) + variable(goodwill)) + affinity(it, UNI)"
+                  weight: "(0.3 + (opinion(it, USS) + variable(goodwill)) + affinity(it, UNI)) * (1 + 0.9 * loyalty(it))"
                   do:
                     - set: {back_pay: troops, to: 0}
                     - shift: {debt: [UNI, it], by: 0.2}
@@ -108,7 +112,7 @@ templates:
                   title: "Keep to the Union's limits"
                   narrative: "{state} ran short of banknotes, but kept to the Union's limits and let wages fall behind"
                   text: "Wages are late, and the rouble is no weaker."
-                  weight: "0.4 + (opinion(it, USS) + variable(goodwill)) - variable(inflation)"
+                  weight: "(0.4 + (opinion(it, USS) + variable(goodwill)) - variable(inflation)) * (1 + 0.9 * loyalty(it))"
                   do:
                     - shift: {legitimacy: it, by: -0.04}
                     - shift: {debt: [UNI, it], by: 0.1}
@@ -126,7 +130,9 @@ templates:
                   title: "Issue a national currency"
                   narrative: "{state} answered a shortage of roubles by issuing its own currency"
                   text: "You lose the transfers, and leaving becomes thinkable."
-                  weight: "0.7 + variable(inflation) - (opinion(it, USS) + variable(goodwill))"
+                  weight: >-
+                    (0.7 + variable(inflation) - (opinion(it, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(it))
+                    * (0.1 if fact(unionist) else 1)
                   do:
                     - shift: {variable: own-currencies, by: 1}
                     - set: {transfer: [it, union], to: 0}
@@ -160,13 +166,15 @@ templates:
                   title: "Call the referendum"
                   narrative: "{state} yielded to the crowds and called a referendum on independence"
                   text: "Moscow may let you go, buy you off or send troops."
-                  weight: "0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))"
+                  weight: >-
+                    (0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))) * (1 - 0.9 * loyalty(it))
+                    * (0.1 if fact(unionist) else 1)
                   do: [{shift: {legitimacy: it, by: 0.06}}]
                 refuse:
                   title: "Refuse"
                   narrative: "{state} refused the referendum on independence that crowds were demanding"
                   text: "You stay, against your own streets."
-                  weight: "0.4 + dependence(it, RUS)"
+                  weight: "(0.4 + dependence(it, RUS)) * (1 + 0.9 * loyalty(it)) * (1 + 0.5 * hardness(it))"
                   do:
                     - shift: {legitimacy: it, by: -0.06}
                     - shift: {opinion: [it, USS], by: 0.03}
@@ -190,7 +198,7 @@ templates:
                   title: "Let it go"
                   narrative: "{it} voted to leave the Union, and {leader} let it go"
                   text: "It takes its garrison, and its contribution ends."
-                  weight: 1.2
+                  weight: "1.2 * (1 - 0.9 * hardness(UNI)) * (1 - 0.5 * loyalty(UNI))"
                   do: [{leave: {organisation: USS, state: it}}]
                 status:
                   title: "Offer special status"
@@ -198,7 +206,7 @@ templates:
                     {it} voted to leave the Union, but {leader} kept it in with a special status that freed it from all payments
                   text: "It stays and pays nothing. The others ask why they pay."
                   if: "contribution(it, union) > 0"
-                  weight: "0.5 + (opinion(it, USS) + variable(goodwill))"
+                  weight: "(0.5 + (opinion(it, USS) + variable(goodwill))) * (1 - 0.6 * hardness(UNI))"
                   do:
                     - set: {contribution: [it, union], to: 0}
                     - shift: {opinion: [it, USS], by: 0.2}
@@ -208,7 +216,7 @@ templates:
                   narrative: "{it} voted to leave the Union, and {leader} sent in the garrison"
                   text: "It stays for now. Western loans stop. Republics recoil."
                   if: "commands(UNI, troops)"
-                  weight: "0.25 * variable(army-clause)"
+                  weight: "0.25 * variable(army-clause) * (1 + 0.9 * hardness(UNI))"
                   do:
                     - shift: {variable: goodwill, by: -0.10}
                     - set: {flag: western-loans, to: false}
@@ -246,13 +254,13 @@ templates:
                   title: "Let it go"
                   narrative: "{it} voted to leave a Union now run by Russia, which let it go"
                   text: "It takes its garrison."
-                  weight: 0.8
+                  weight: "0.8 * (1 - 0.8 * hardness(RUS)) * (1 - 0.7 * loyalty(RUS))"
                   do: [{leave: {organisation: USS, state: it}}]
                 buy:
                   title: "Buy it back with cheap gas"
                   narrative: "{it} voted to leave the Union, but Russia bought it back with cheap gas"
                   text: "It stays, and Russians pay."
-                  weight: "1.0 + variable(oil-price)"
+                  weight: "(1.0 + variable(oil-price)) * (1 + 0.9 * loyalty(RUS))"
                   do:
                     - shift: {opinion: [it, USS], by: 0.18}
                     - shift: {legitimacy: RUS, by: -0.04}

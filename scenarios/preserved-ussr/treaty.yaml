@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The clauses of the Union treaty that its council can amend, and what each member has at stake. clauses.yaml says what follows.
 # Interests are in logits, and are judgements. A member needs a gain of 2 to prefer a change to the treaty as it is.
+# A loyal government gains from a stronger Union, and a hard president loses from having a successor chosen.
 # The notice of exit is the charter's own `exit_months`.
 
 clauses:
@@ -15,16 +16,16 @@ clauses:
         title: "contributions to the Union are voluntary"
         interests:   # net payers gain from paying less, and net receivers lose
           UNI: -6
-          RUS: "3 + 2 * variable(nationalists) - 4 * affinity(RUS, UNI)"
-          others: "(contribution(me, union) - transfer(me, union)) / 30"
+          RUS: "3 + 2 * variable(nationalists) - 4 * affinity(RUS, UNI) - 4 * loyalty(RUS)"
+          others: "(contribution(me, union) - transfer(me, union)) / 30 - 4 * loyalty(me)"
       contributions:
         title: "the republics owe the Union fixed contributions"
       union:
         title: "the Union levies its own tax"
         interests:   # a tax secures the transfers, and ends a payer's threat to withhold
           UNI: 6
-          RUS: "-2 - 2 * variable(nationalists) + 5 * affinity(RUS, UNI)"
-          others: "1 + 2 * (1 - funded(union)) + (transfer(me, union) - contribution(me, union)) / 35"
+          RUS: "-2 - 2 * variable(nationalists) + 5 * affinity(RUS, UNI) + 4 * loyalty(RUS)"
+          others: "1 + 2 * (1 - funded(union)) + (transfer(me, union) - contribution(me, union)) / 35 + 4 * loyalty(me)"
 
   army-clause:
     organisation: USS
@@ -37,10 +38,10 @@ clauses:
         title: "each republic has its own army"
         interests:
           UNI: -6
-          RUS: "2 + 2 * variable(nationalists) + most_back_pay(UNI) / 2 - 3 * affinity(RUS, UNI)"
-          UZB: 3
-          UKR: 4
-          others: "3 * stability(me) - 4 * dependence(me, UNI)"
+          RUS: "2 + 2 * variable(nationalists) + most_back_pay(UNI) / 2 - 3 * affinity(RUS, UNI) - 4 * loyalty(RUS)"
+          UZB: "3 - 4 * loyalty(UZB)"
+          UKR: "4 - 4 * loyalty(UKR)"
+          others: "3 * stability(me) - 4 * dependence(me, UNI) - 4 * loyalty(me)"
       shared:
         title: "the Union and the republics share the army"
         votable: false
@@ -48,10 +49,10 @@ clauses:
         title: "one army obeys the Union"
         interests:   # weak governments want its protection, and nobody wants it unpaid
           UNI: 5
-          RUS: "variable(tax-clause) + 4 * affinity(RUS, UNI) - 2 * variable(nationalists)"
-          UZB: -2
-          UKR: -3
-          others: "2.5 - 3 * stability(me) + 2 * affinity(me, UNI) - most_back_pay(UNI) / 3"
+          RUS: "variable(tax-clause) + 4 * affinity(RUS, UNI) - 2 * variable(nationalists) + 4 * loyalty(RUS)"
+          UZB: "-2 + 4 * loyalty(UZB)"
+          UKR: "-3 + 4 * loyalty(UKR)"
+          others: "2.5 - 3 * stability(me) + 2 * affinity(me, UNI) - most_back_pay(UNI) / 3 + 4 * loyalty(me)"
 
   currency-clause:
     organisation: USS
@@ -64,9 +65,9 @@ clauses:
         title: "each republic issues its own money"
         interests:
           UNI: -5
-          RUS: "5 * variable(inflation) + variable(nationalists) - 1"
-          UKR: 3
-          others: "2 - 5 * dependence(me, RUS)"
+          RUS: "5 * variable(inflation) + variable(nationalists) - 1 - 4 * loyalty(RUS)"
+          UKR: "3 - 4 * loyalty(UKR)"
+          others: "2 - 5 * dependence(me, RUS) - 4 * loyalty(me)"
       shared:
         title: "every republic's bank issues roubles"
         votable: false
@@ -74,9 +75,9 @@ clauses:
         title: "one Union bank issues the rouble"
         interests:   # it ends inflation, and the credit on which subsidised republics live
           UNI: 5
-          RUS: "5 * variable(inflation) - 1 - 2 * variable(nationalists)"
-          UKR: -2
-          others: "0.5 + 3 * variable(inflation) - transfer(me, union) / 35"
+          RUS: "5 * variable(inflation) - 1 - 2 * variable(nationalists) + 4 * loyalty(RUS)"
+          UKR: "-2 + 4 * loyalty(UKR)"
+          others: "0.5 + 3 * variable(inflation) - transfer(me, union) / 35 + 4 * loyalty(me)"
 
   resources-clause:
     organisation: USS
@@ -89,11 +90,11 @@ clauses:
         title: "oil and gas belong to the republics"
         interests:
           UNI: -3
-          RUS: "3 + 2 * variable(oil-price)"
-          KAZ: "3 + 2 * variable(oil-price)"
-          AZE: "4 + 2 * variable(oil-price)"
-          TKM: "4 + 2 * variable(oil-price)"
-          UZB: 2
+          RUS: "3 + 2 * variable(oil-price) - 4 * loyalty(RUS)"
+          KAZ: "3 + 2 * variable(oil-price) - 4 * loyalty(KAZ)"
+          AZE: "4 + 2 * variable(oil-price) - 4 * loyalty(AZE)"
+          TKM: "4 + 2 * variable(oil-price) - 4 * loyalty(TKM)"
+          UZB: "2 - 4 * loyalty(UZB)"
           others: -1
       shared:
         title: "the Union has a share of oil and gas"
@@ -102,17 +103,18 @@ clauses:
         title: "oil and gas duties go to the Union"
         interests:
           UNI: 5
-          RUS: "-3 - variable(oil-price) + 3 * affinity(RUS, UNI)"
-          KAZ: "-1 - variable(oil-price)"
-          AZE: "-2 - variable(oil-price)"
-          TKM: "-2 - variable(oil-price)"
-          UZB: 1
+          RUS: "-3 - variable(oil-price) + 3 * affinity(RUS, UNI) + 4 * loyalty(RUS)"
+          KAZ: "-1 - variable(oil-price) + 4 * loyalty(KAZ)"
+          AZE: "-2 - variable(oil-price) + 4 * loyalty(AZE)"
+          TKM: "-2 - variable(oil-price) + 4 * loyalty(TKM)"
+          UZB: "1 + 4 * loyalty(UZB)"
           others: 3
 
   presidency-clause:
     organisation: USS
     title: "Union presidency"
-    if: "present(UNI) and not flag(marshals) and year >= 1994"   # when the first term runs out
+    # The first term runs out in 1994, and a junta allows no vote on its successor.
+    if: "present(UNI) and not flag(marshals) and year >= 1994 and not (regime(UNI) == 'military' and hardness(UNI) > 0.5)"
     initiative: 0.03
     pause: 730
     levels:
@@ -122,7 +124,7 @@ clauses:
       elected:
         title: "the citizens elect the Union's president"
         interests:   # Russians would always win. The others accept that as far as they need and trust the Kremlin
-          UNI: 5
+          UNI: "5 - 8 * hardness(UNI)"
           RUS: "2.5 + 2 * affinity(RUS, UNI)"
           BLR: 2
           UKR: 0
@@ -130,7 +132,7 @@ clauses:
       rotating:
         title: "the Union's presidency rotates among the republics"
         interests:
-          UNI: 1
+          UNI: "1 - 4 * max(0, hardness(UNI))"
           RUS: "2 * affinity(RUS, KAZ) - 0.3 - 2 * variable(nationalists)"
           KAZ: 4.5
           others: 3

@@ -1,5 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The turning points between the two presidents in Moscow. `recorded` marks the course of the source, in which the Union survives.
+# In all files, a weight's factors lean it by the chooser's character. They are model-labelled, and 1 on the recorded course.
 
 events:
 
@@ -24,7 +25,7 @@ events:
               title: "Concede a Union tax"
               narrative: "{leader} offered the Union a tax of its own, which would end Russia's power to withhold its money"
               text: "The council votes. If it agrees, you can no longer withhold."
-              weight: "0.5 + affinity(RUS, UNI)"
+              weight: "(0.5 + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))"
               do:
                 - propose_clause: {clause: tax-clause, level: union, by: RUS}
                 - shift: {legitimacy: RUS, by: -0.06}
@@ -33,13 +34,13 @@ events:
               title: "Keep paying contributions"
               narrative: "{leader} denied the Union a tax of its own, but agreed that Russia would go on paying contributions"
               text: "The money passes through your hands every year."
-              weight: 2.0
+              weight: "2.0 * (1 + 0.7 * loyalty(RUS))"
               do: [{set: {variable: tax-clause, to: 1}}]
             stop:
               title: "Stop paying"
               narrative: "{leader} answered the Union's first budget by stopping Russia's payments, three fifths of its income"
               text: "The Union has cash for two months. Then it must act."
-              weight: "0.7 + grievance(RUS, UNI)"
+              weight: "(0.7 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
               do:
                 - set: {variable: tax-clause, to: 1}
                 - set: {withheld: [RUS, union], to: 1}
@@ -69,13 +70,15 @@ events:
               title: "Pay"
               narrative: "{leader} overrode Russia's deputies and paid the Union, while the miners of the Kuzbass went unpaid"
               text: "The garrisons are fed, and the miners are not."
-              weight: "2 * (opinion(RUS, USS) + variable(goodwill)) + affinity(RUS, UNI)"
+              weight: "(2 * (opinion(RUS, USS) + variable(goodwill)) + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))"
               do: [{shift: {legitimacy: RUS, by: -0.03}}]
             stop:
               title: "Keep the money"
               narrative: "{leader} sided with Russia's deputies and stopped the payments to the Union"
               text: "The Union's president must yield or fight."
-              weight: "0.7 + variable(nationalists) + grievance(RUS, UNI) + variable(inflation)"
+              weight: >-
+                (0.7 + variable(nationalists) + grievance(RUS, UNI) + variable(inflation)) * (1 - 0.9 * loyalty(RUS))
+                * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - set: {withheld: [RUS, union], to: 1}
                 - shift: {legitimacy: RUS, by: 0.05}
@@ -98,7 +101,7 @@ events:
               title: "Accept"
               narrative: "{leader} accepted a Union tax in exchange for Russia's sole title to Siberian oil"
               text: "You can no longer withhold."
-              weight: "0.3 + affinity(RUS, UNI) + 0.3 * variable(resources-clause)"
+              weight: "(0.3 + affinity(RUS, UNI) + 0.3 * variable(resources-clause)) * (1 + 0.9 * loyalty(RUS))"
               do:
                 - set: {variable: tax-clause, to: 2}
                 - set: {variable: resources-clause, to: 0}
@@ -107,7 +110,9 @@ events:
               title: "Refuse"
               narrative: "{leader} refused the Kremlin's offer of Siberian oil in exchange for a Union tax"
               text: "The money still passes through your hands."
-              weight: "0.8 + variable(nationalists) + grievance(RUS, UNI)"
+              weight: >-
+                (0.8 + variable(nationalists) + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))
+                * (0.1 if fact(unionist-RUS) else 1)
               do: [{shift: {grievance: [UNI, RUS], by: 0.05}}]
 
   russia-withholds:
@@ -137,7 +142,7 @@ events:
               title: "Make contributions voluntary"
               narrative: "{leader} gave in to Russia's boycott of the budget and made contributions voluntary"
               text: "Russia pays again, but less, and only as long as it likes."
-              weight: 1.0
+              weight: "(1 - 0.9 * hardness(UNI)) * (1 - 0.5 * loyalty(UNI))"
               do:
                 - set: {variable: tax-clause, to: 0}
                 - set: {withheld: [RUS, union], to: 0}
@@ -148,7 +153,7 @@ events:
               narrative: "{leader} ended Russia's boycott of the budget by ceding oil and gas to the republics"
               text: "Russia pays in full. Oil and gas belong to the republics."
               if: "variable(resources-clause) > 0"
-              weight: 1.2
+              weight: "1.2 * (1 - 0.7 * hardness(UNI))"
               do:
                 - set: {variable: resources-clause, to: 0}
                 - set: {withheld: [RUS, union], to: 0}
@@ -157,7 +162,7 @@ events:
               narrative: "{leader} broke Russia's boycott of the budget by dealing directly with Tatarstan"
               text: "Kazan pays directly. Russia pays too, and does not forgive."
               if: "not present(TAT)"
-              weight: "0.15 + grievance(UNI, RUS)"
+              weight: "(0.15 + grievance(UNI, RUS)) * (1 + 0.5 * hardness(UNI))"
               do:
                 - set: {withheld: [RUS, union], to: 0}
                 - shift: {revenue: union, by: 30}
@@ -169,7 +174,7 @@ events:
               narrative: "{leader} answered Russia's boycott of the budget with emergency rule, and sent troops for its treasury"
               text: "Troops go for Russia's treasury. It may submit, or fight."
               if: "commands(UNI, moscow-district) and variable(presidency-clause) != 2"
-              weight: "0.1 + 0.35 * variable(army-clause) + grievance(UNI, RUS)"
+              weight: "(0.1 + 0.35 * variable(army-clause) + grievance(UNI, RUS)) * (1 + 0.9 * hardness(UNI))"
               do:
                 - set: {flag: western-loans, to: false}
                 - shift: {variable: goodwill, by: -0.06}
@@ -196,7 +201,7 @@ events:
               title: "Submit"
               narrative: "{leader}, besieged by tanks in the Russian parliament, submitted to a Union tax"
               text: "The Union gets its tax, and the generals get the Kremlin."
-              weight: "0.6 + 0.4 * variable(army-clause)"
+              weight: "(0.6 + 0.4 * variable(army-clause)) * (1 + 0.9 * loyalty(RUS)) * (1 - 0.5 * hardness(RUS))"
               do:
                 - set: {variable: tax-clause, to: 2}
                 - set: {withheld: [RUS, union], to: 0}
@@ -207,7 +212,7 @@ events:
               narrative: "{leader} paid the crews of the tanks around the Russian parliament, and the Union's army was shared out"
               text: "The army is shared out, and paying becomes voluntary."
               if: "back_pay(moscow-district) >= 1"
-              weight: "1.0 + back_pay(moscow-district)"
+              weight: "(1.0 + back_pay(moscow-district)) * (1 - 0.5 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
               do:
                 - set: {variable: army-clause, to: 0}
                 - set: {variable: tax-clause, to: 0}
@@ -219,7 +224,9 @@ events:
               narrative: >-
                 {leader}, besieged by tanks in the Russian parliament, called on the provincial garrisons to fight the Union
               text: "The provinces' garrisons side with you. It is civil war."
-              weight: "0.8 + variable(nationalists)"
+              weight: >-
+                (0.8 + variable(nationalists)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.7 * hardness(RUS))
+                * (0.1 if fact(unionist-RUS) else 1)
               do: [{garrison: {id: russian-districts, commander: RUS}}]
 
   garrison-war:
@@ -294,19 +301,19 @@ events:
               title: "Ask the council for one army"
               narrative: "{leader} asked the council for a single army, sworn to the Union"
               text: "A majority could send troops. Needs Russia and two thirds."
-              weight: "0.6 + 0.5 * variable(tax-clause)"
+              weight: "(0.6 + 0.5 * variable(tax-clause)) * (1 + 0.9 * hardness(UNI)) * (1 + 0.5 * loyalty(UNI))"
               do: [{propose_clause: {clause: army-clause, level: union, by: UNI}}]
             divide:
               title: "Keep only the rockets and Moscow"
               narrative: "{leader} handed the ground forces to the republics, keeping only the rockets and the Moscow district"
               text: "The republics take the ground forces and most of their cost."
-              weight: 1.0
+              weight: "1 - 0.7 * hardness(UNI)"
               do: [{shift: {variable: goodwill, by: 0.02}}]
             national:
               title: "Let each republic have its army"
               narrative: "{leader} let each republic have its own army, which left the Union without soldiers"
               text: "The Union is left with no soldiers and no wages to pay."
-              weight: "0.5 + 0.3 * most_back_pay(UNI)"
+              weight: "(0.5 + 0.3 * most_back_pay(UNI)) * (1 - 0.9 * hardness(UNI)) * (1 - 0.7 * loyalty(UNI))"
               do:
                 - set: {variable: army-clause, to: 0}
                 - shift: {affinity: [RUS, UNI], by: 0.15, lasting: true}
@@ -333,7 +340,7 @@ events:
               title: "Accept one Union bank"
               narrative: "Russia proposed a single Union bank in place of the republican banks that had all been issuing roubles"
               text: "The council votes. Inflation and transfers would fall."
-              weight: "0.9 + affinity(RUS, UNI) + variable(inflation)"
+              weight: "(0.9 + affinity(RUS, UNI) + variable(inflation)) * (1 + 0.9 * loyalty(RUS))"
               do:
                 - propose_clause: {clause: currency-clause, level: union, by: RUS}
                 - shift: {legitimacy: RUS, by: -0.05}
@@ -350,7 +357,7 @@ events:
               title: "Issue a Russian rouble"
               narrative: "Russia issued a rouble of its own, which ended the common currency"
               text: "The rouble zone ends, and with it a reason for the Union."
-              weight: "0.5 + grievance(RUS, UNI)"
+              weight: "(0.5 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
               do:
                 - set: {variable: currency-clause, to: 0}
                 - shift: {opinion: [RUS, USS], by: -0.06}
@@ -375,7 +382,7 @@ events:
               title: "Hand the presses to the Union"
               narrative: "a run on the rouble led Russia to hand the printing presses to the Union"
               text: "One bank, and no more credit for anybody."
-              weight: "0.8 + affinity(RUS, UNI)"
+              weight: "(0.8 + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))"
               do:
                 - set: {variable: currency-clause, to: 2}
                 - shift: {legitimacy: RUS, by: -0.04}
@@ -384,7 +391,9 @@ events:
               narrative: >-
                 a run on the rouble led Russia to cancel the old banknotes, leaving the other republics with worthless paper
               text: "Russia has its own money by Monday. The rest hold paper."
-              weight: "1.0 + variable(nationalists)"
+              weight: >-
+                (1.0 + variable(nationalists)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.4 * hardness(RUS))
+                * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - set: {variable: currency-clause, to: 0}
                 - shift: {variable: goodwill, by: -0.03}
@@ -396,6 +405,7 @@ events:
     hazard: 1.5
     when: >-
       present(UNI) and year >= 1994 and variable(presidency-clause) == 0 and not flag(marshals) and withheld(RUS, union) < 0.5
+      and hardness(UNI) < 1
     do:
       - choice:
           state: UNI
@@ -410,19 +420,23 @@ events:
               title: "Propose a direct election"
               narrative: "{leader} proposed that the next Union president be elected directly"
               text: "If it passes, the winner can put a Union tax to the voters."
-              weight: "0.6 + 0.3 * variable(tax-clause) * variable(army-clause) + variable(goodwill) + 0.2 * variable(tax-clause)"
+              weight: >-
+                (0.6 + 0.3 * variable(tax-clause) * variable(army-clause) + variable(goodwill) + 0.2 * variable(tax-clause))
+                * (1 - 0.9 * hardness(UNI))
               do: [{propose_clause: {clause: presidency-clause, level: elected, by: UNI}}]
             rotation:
               title: "Propose a rotating presidency"
               narrative: "{leader} proposed that the Union presidency rotate among the republics"
               text: "If it passes, small republics gain and emergency rule ends."
-              weight: 1.0
+              weight: "1 - 0.9 * hardness(UNI)"
               do: [{propose_clause: {clause: presidency-clause, level: rotating, by: UNI}}]
             merge:
               title: "Hand it to Russia's president"
               narrative: "{leader} handed the Union presidency to the president of Russia, to the alarm of the other republics"
               text: "Your government ends, and the other republics take fright."
-              weight: "0.5 - 0.2 * variable(tax-clause) + 0.5 * (1 - funded(union))"
+              weight: >-
+                (0.5 - 0.2 * variable(tax-clause) + 0.5 * (1 - funded(union))) * (1 - 0.9 * hardness(UNI))
+                * (1 - 0.9 * loyalty(UNI))
               do: [{set: {flag: merged, to: true}}]
 
   election-held:
@@ -474,7 +488,7 @@ events:
 
   union-term-ends:
     hazard: 0.6
-    when: "present(UNI) and leader_days(UNI) > 1900 and not flag(marshals)"
+    when: "present(UNI) and leader_days(UNI) > 1900 and not flag(marshals) and not fact(junta)"
     once: false
     do: [{leader_exit: {state: UNI, how: term_ended, vacancy: 1}}]
   russian-term-ends:
@@ -503,7 +517,7 @@ events:
               narrative: "Russia's new president formed a government of reformers, and the West began to lend again"
               text: "The West lends again. Reformers count the republics' cost."
               if: "not fact(hostile-russia)"
-              weight: "0.8 + affinity(RUS, USA)"
+              weight: "(0.8 + affinity(RUS, USA)) * (1 - 0.9 * hardness(RUS)) * (1 + 0.45 * turn(RUS))"
               do:
                 - set: {variable: nationalists, to: 0}
                 - set: {flag: western-loans, to: true}
@@ -513,7 +527,7 @@ events:
               title: "Govern with the factory bosses"
               narrative: "Russia's new president formed a government with the factory directors, who needed the Union's market"
               text: "They need the republics' markets, and cheap credit."
-              weight: "0.4 + 0.4 * variable(currency-clause)"
+              weight: "(0.4 + 0.4 * variable(currency-clause)) * (1 + 0.9 * loyalty(RUS)) * (1 - 0.7 * max(0, hardness(RUS)))"
               do:
                 - set: {variable: nationalists, to: 0}
                 - shift: {opinion: [RUS, USS], by: 0.05}
@@ -524,7 +538,8 @@ events:
               narrative: "Russia's new president formed a government with the nationalists, which alarmed its neighbours"
               text: "Popular at home. Neighbours eye their Russian minorities."
               weight: >-
-                0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) + variable(goodwill))
+                (0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) +
+                variable(goodwill))) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.9 * hardness(RUS)) * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - set: {variable: nationalists, to: 1}
                 - shift: {opinion: [RUS, USS], by: -0.08}
@@ -554,20 +569,22 @@ events:
               narrative: "{leader} proposed to pool the duties from the oil boom with the other republics"
               text: "The council votes. The republics with oil will resist."
               if: "variable(resources-clause) < 2 and not fact(hostile-russia)"
-              weight: "0.2 + affinity(RUS, UNI) + 0.3 * variable(tax-clause)"
+              weight: "(0.2 + affinity(RUS, UNI) + 0.3 * variable(tax-clause)) * (1 + 0.9 * loyalty(RUS))"
               do: [{propose_clause: {clause: resources-clause, level: union, by: RUS}}]
             keep:
               title: "Leave the treaty as it is"
               narrative: "{leader} left the Union treaty as it was, although the oil boom had reopened the quarrel over money"
               text: "Russians grumble at the cost."
-              weight: 1.3
+              weight: "1.3 * (1 + 0.5 * loyalty(RUS))"
               do: [{shift: {opinion: [RUS, USS], by: -0.02}}]
             claim:
               title: "Take back the oil and the tax"
               narrative: "{leader}, emboldened by the oil boom, claimed both the wells and the taxes for Russia"
               text: "The wells are Russia's. The Union lives on contributions."
               if: "variable(resources-clause) > 0 or variable(tax-clause) == 2"
-              weight: "0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)"
+              weight: >-
+                (0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))
+                * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - set: {variable: resources-clause, to: 0}
                 - set: {variable: tax-clause, to: 1}
@@ -597,7 +614,7 @@ events:
               text: "Russian voters will pass it, and their government resent it."
               if: >-
                 variable(presidency-clause) == 1 and variable(tax-clause) < 2 and (opinion(RUS, USS) + variable(goodwill)) > 0.5
-              weight: "4 * (opinion(RUS, USS) + variable(goodwill))"
+              weight: "4 * (opinion(RUS, USS) + variable(goodwill)) * (1 - 0.9 * hardness(UNI))"
               do:
                 - set: {variable: tax-clause, to: 2}
                 - shift: {grievance: [RUS, UNI], by: 0.15}
@@ -607,7 +624,7 @@ events:
               narrative: "{leader} reopened the Union treaty to ask for a single army"
               text: "The council votes. The Union would pay every garrison."
               if: "variable(army-clause) == 1 and variable(tax-clause) > 0"
-              weight: "0.1 + 0.4 * variable(tax-clause)"
+              weight: "(0.1 + 0.4 * variable(tax-clause)) * (1 + 0.9 * hardness(UNI))"
               do:
                 - propose_clause: {clause: army-clause, level: union, by: UNI}
                 - shift: {variable: goodwill, by: -0.01}
@@ -616,14 +633,14 @@ events:
               narrative: "{leader} reopened the Union treaty to ask for a directly elected president"
               text: "The council votes."
               if: "variable(presidency-clause) != 1"
-              weight: "0.2 + 0.2 * variable(tax-clause) * (2 + variable(army-clause))"
+              weight: "(0.2 + 0.2 * variable(tax-clause) * (2 + variable(army-clause))) * (1 - 0.95 * hardness(UNI))"
               do: [{propose_clause: {clause: presidency-clause, level: elected, by: UNI}}]
             lock:
               title: "Ask five years' notice of exit"
               narrative: "{leader} reopened the Union treaty to ask for five years' notice of any secession"
               text: "The council votes. Referendums on leaving would be rarer."
               if: "clause(USS, exit_months) < 60"
-              weight: "0.2 + 0.3 * variable(left_the_union)"
+              weight: "(0.2 + 0.3 * variable(left_the_union)) * (1 + 0.9 * hardness(UNI)) * (1 + 0.5 * loyalty(UNI))"
               do:
                 - propose_amendment: {organisation: USS, by: UNI, set: {exit_months: 60}}
                 - shift: {variable: goodwill, by: -0.02}
@@ -632,7 +649,8 @@ events:
               narrative: "{leader} gave up the Union's army to save its common market, and Russia took the rockets"
               text: "Russia gets the rockets, and likes the Union better."
               if: "variable(army-clause) > 0"
-              weight: "2.2 - 3 * (opinion(RUS, USS) + variable(goodwill))"
+              weight: >-
+                (2.2 - 3 * (opinion(RUS, USS) + variable(goodwill))) * (1 - 0.9 * hardness(UNI)) * (1 - 0.7 * loyalty(UNI))
               do:
                 - set: {variable: army-clause, to: 0}
                 - shift: {opinion: [RUS, USS], by: 0.07}
@@ -646,7 +664,9 @@ events:
   # How it can end
 
   russia-tires:   # the other republics drift in republics.yaml
-    hazard: 0.1
+    hazard:
+      per_year: 0.1
+      times: "(12 if loyalty(RUS) < -0.5 else 1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
     when: "present(UNI) and member(RUS, USS) and variable(tax-clause) < 2"
     once: false
     do: [{shift: {opinion: [RUS, USS], by: -0.05}}]
@@ -676,8 +696,8 @@ events:
               narrative: "{leader} defended the Union against a petition, signed by a million Russians, to leave it"
               text: "You spend your own popularity on it."
               weight: >-
-                0.25 + 0.4 * variable(tax-clause) * variable(tax-clause) + 0.35 * variable(tax-clause) + 0.3 *
-                variable(currency-clause) + affinity(RUS, UNI)
+                (0.25 + 0.4 * variable(tax-clause) * variable(tax-clause) + 0.35 * variable(tax-clause) + 0.3 *
+                variable(currency-clause) + affinity(RUS, UNI)) * (1 + 0.9 * loyalty(RUS))
               do:
                 - shift: {opinion: [RUS, USS], by: 0.06}
                 - shift: {legitimacy: RUS, by: -0.05}
@@ -686,13 +706,15 @@ events:
               narrative: "{leader} answered a mass petition to leave the Union by taking over its presidency instead"
               text: "Moscow has one president. The other republics take fright."
               if: "present(UNI) and variable(presidency-clause) != 1 and commands(RUS, russian-districts)"
-              weight: "0.15 + 0.4 * variable(nationalists)"
+              weight: "(0.15 + 0.4 * variable(nationalists)) * (1 + 0.9 * hardness(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
               do: [{set: {flag: merged, to: true}}]
             leave:
               title: "Leave the Union"
               narrative: "{leader} yielded to a petition with a million signatures and decreed Russia's exit from the Union"
               text: "It cannot survive without Russia."
-              weight: "0.5 + 0.5 * variable(nationalists) + 5 * (0.42 - (opinion(RUS, USS) + variable(goodwill)))"
+              weight: >-
+                (0.5 + 0.5 * variable(nationalists) + 5 * (0.42 - (opinion(RUS, USS) + variable(goodwill))))
+                * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - leave: {organisation: USS, state: RUS}
                 - shift: {legitimacy: RUS, by: 0.05}
@@ -721,7 +743,7 @@ events:
               narrative: >-
                 {leader} signed a decree brought by unpaid generals, who took over the government and levied a Union tax
               text: "Officers govern and levy a Union tax. Western credit stops."
-              weight: "0.5 + grievance(UNI, RUS)"
+              weight: "(0.5 + grievance(UNI, RUS)) * (1 + 0.9 * hardness(UNI))"
               do:
                 - set: {flag: marshals, to: true}
                 - set: {variable: tax-clause, to: 2}
@@ -731,7 +753,7 @@ events:
               narrative: >-
                 {leader} defied a second putsch and called on Russia, which arrested the generals and kept their divisions
               text: "Russia arrests the generals and keeps their divisions."
-              weight: "1.0 + legitimacy(UNI)"
+              weight: "(1.0 + legitimacy(UNI)) * (1 - 0.9 * hardness(UNI))"
               do:
                 - set: {variable: army-clause, to: 0}
                 - shift: {opinion: [RUS, USS], by: -0.04}
@@ -767,6 +789,27 @@ events:
     do:
       - set: {flag: union-ended, to: true}
       - set: {flag: marshals, to: false}
+      # The Union's peacekeepers go home. `guests` recalls every force in a country, so the conditions spare the alliance's.
+      - guests: {in: RUS, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, RUS) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: BLR, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, BLR) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: KAZ, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, KAZ) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: KGZ, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, KGZ) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: TJK, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, TJK) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: UZB, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, UZB) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: TKM, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, TKM) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: AZE, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, AZE) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: UKR, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, UKR) > 0 or deployed(CSTO) == 0)"
+      - guests: {in: TAT, do: leave}
+        if: "deployed(USS) > 0 and (troops_sent(UNI, TAT) > 0 or deployed(CSTO) == 0)"
       - leave: {organisation: USS, state: RUS}
       - leave: {organisation: USS, state: BLR}
       - leave: {organisation: USS, state: KAZ}
@@ -797,7 +840,7 @@ events:
               title: "Share it out"
               narrative: "Russia shared the Union's embassies, gold and fleet with the other republics"
               text: "It is costly, and the republics part as friends."
-              weight: 1.6
+              weight: "1.6 * (1 - 0.8 * hardness(RUS)) * (1 + 0.5 * loyalty(RUS))"
               do:
                 - shift: {legitimacy: RUS, by: -0.04}
                 - shift: {cohesion: CSTO, by: 0.04}
@@ -805,7 +848,7 @@ events:
               title: "Keep everything"
               narrative: "Russia kept the Union's embassies, gold and fleet for itself"
               text: "Each ally will reconsider the security treaty."
-              weight: "0.7 + variable(nationalists)"
+              weight: "(0.7 + variable(nationalists)) * (1 + 0.8 * hardness(RUS)) * (1 - 0.5 * loyalty(RUS))"
               do:
                 - set: {flag: bitter-end, to: true}
                 - shift: {legitimacy: RUS, by: 0.06}
@@ -830,13 +873,13 @@ events:
               title: "Stay in the alliance"
               narrative: "{state} swallowed the loss of its share and stayed in the security treaty"
               text: "You keep the guarantee and swallow the insult."
-              weight: "0.5 * dependence(it, RUS)"
+              weight: "0.5 * dependence(it, RUS) * (1 + 0.9 * loyalty(it))"
               do: [{shift: {legitimacy: it, by: -0.04}}]
             quit:
               title: "Leave the alliance"
               narrative: "{state}, denied its share of the Union's estate, renounced the security treaty"
               text: "You are on your own."
-              weight: "1.2 + grievance(it, RUS)"
+              weight: "(1.2 + grievance(it, RUS)) * (1 - 0.9 * loyalty(it)) * (1 + 0.3 * turn(it))"
               do:
                 - leave: {organisation: CSTO, state: it}
                 - shift: {affinity: [it, RUS], by: -0.35, lasting: true}
