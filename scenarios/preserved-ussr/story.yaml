@@ -19,8 +19,8 @@ endings:
   late-divorce:
     title: "A Late Divorce"
     narrative: "The treaty of 1991 only postponed the break-up of the Union. A military alliance of former republics outlived it."
-    text: "The Union outlived 1991, but not its own accounts. The republics parted, and kept the security treaty."
-    if: "flag(union-ended) and members(CSTO) > 3"
+    text: "The Union outlived 1991, but not its own accounts. The republics parted, but some of them kept the security treaty."
+    if: "flag(union-ended) and fact(working-alliance)"
   separate-ways:
     title: "Separate Ways"
     narrative: "The Union eventually broke up, and no broad alliance of its former republics took its place."
@@ -28,9 +28,9 @@ endings:
     if: "flag(union-ended)"
   marshals:
     title: "The Marshals"
-    narrative: "The dispute over the army's pay ended in military rule, and the Union is governed by a committee of marshals."
+    narrative: "The contest for power in Moscow ended in military rule, and the Union is governed by its officers."
     text: "The army has settled the question of who pays it. The Union stands, and the evening news is read in uniform."
-    if: "flag(marshals)"
+    if: "flag(marshals) or fact(junta)"
   greater-russia:
     title: "Greater Russia"
     narrative: >-
@@ -51,18 +51,17 @@ endings:
   russias-six:
     title: "Russia's Six"
     narrative: >-
-      The Union survives as a loose association, alongside a military alliance of Russia, Armenia, Belarus, Kazakhstan, Kyrgyzstan
-      and Tajikistan.
+      The Union survives alongside a military alliance of Russia, Armenia, Belarus, Kazakhstan, Kyrgyzstan and Tajikistan.
     text: >-
-      The Union survives, loosely. What counts is the alliance: Russia, Armenia, Belarus, Kazakhstan, Kyrgyzstan and Tajikistan.
+      The Union survives. What counts is the alliance: Russia, Armenia, Belarus, Kazakhstan, Kyrgyzstan and Tajikistan.
     if: >-
       members(CSTO) == 6 and member(RUS, CSTO) and member(ARM, CSTO) and member(BLR, CSTO) and member(KAZ, CSTO) and member(KGZ,
-      CSTO) and member(TJK, CSTO)
+      CSTO) and member(TJK, CSTO) and fact(working-alliance)
   common-market:
     title: "A Common Market"
     narrative: "The Union has become mainly an economic association, with a common currency but no single army."
     text: >-
-      Each republic has its own army, and pays it in the same roubles. Nobody would die for this Union, and few want to leave it.
+      The Union has a common rouble and no single army. Nobody would die for this Union, and few want to leave it.
     if: >-
       count(members(USS), population(it) > 1000000) >= 5 and variable(currency-clause) == 2 and variable(army-clause) < 2 and
       commands(RUS, russian-districts)
