@@ -147,7 +147,7 @@ events:
               title: "Stand aside"
               narrative: "Kazakhstan stayed out of the quarrel between Moscow and the south"
               text: "You keep what you have, in what may be a smaller Union."
-              weight: "(1 - 0.9 * loyalty(KAZ)) * (0.1 if fact(unionist-KAZ) else 1)"
+              weight: "(1 - 0.9 * loyalty(KAZ))"
   south-repaid:
     on: {what: option_chosen, crisis: kazakh-mediation}
     if: "chosen(kazakh-mediation) != 'aside'"
@@ -178,9 +178,7 @@ events:
               title: "Leave the Union"
               narrative: "{state}, whose losses in the crash nobody would repay, declared its independence"
               text: "You take the garrison. Payments end in both directions."
-              weight: >-
-                (0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))) * (1 - 0.9 * loyalty(it))
-                * (0.1 if affinity(it, UNI) >= 0.35 and not recorded_leader(it) else 1)
+              weight: "(0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))) * (1 - 0.9 * loyalty(it))"
               do: [{leave: {organisation: USS, state: it}}]
             stay:
               title: "Back down"

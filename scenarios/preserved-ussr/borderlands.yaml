@@ -54,9 +54,7 @@ events:
               title: "Disarm for Western guarantees"
               narrative: "Ukraine gave up the nuclear warheads on its soil for Western money and guarantees"
               text: "Warheads leave, dollars come, and gas is at world prices."
-              weight: >-
-                (1.2 + affinity(UKR, USA)) * (1 + 0.45 * turn(UKR)) * (1 - 0.6 * hardness(UKR))
-                * (0.1 if fact(unionist-UKR) else 1)
+              weight: "(1.2 + affinity(UKR, USA)) * (1 + 0.45 * turn(UKR)) * (1 - 0.6 * hardness(UKR))"
               do:
                 - garrison: {id: ukrainian-rockets, troops: 0}
                 - {set: {flag: western-loans, to: true}, if: "not fired(western-sanctions)"}
@@ -67,9 +65,7 @@ events:
               title: "Keep the warheads"
               narrative: "Ukraine defied both Moscow and Washington and kept the nuclear warheads on its soil"
               text: "Nobody will back a rising against you, or lend to you."
-              weight: >-
-                (0.25 + grievance(UKR, RUS)) * (1 + 0.9 * hardness(UKR)) * (1 - 0.7 * loyalty(UKR))
-                * (0.1 if fact(unionist-UKR) else 1)
+              weight: "(0.25 + grievance(UKR, RUS)) * (1 + 0.9 * hardness(UKR)) * (1 - 0.7 * loyalty(UKR))"
               do:
                 - garrison: {id: ukrainian-rockets, commander: UKR}
                 - shift: {legitimacy: UKR, by: 0.05}
@@ -120,7 +116,7 @@ events:
               title: "Stay an associate"
               narrative: "Ukraine remained an associate, disappointing the eastern cities that had petitioned for full membership"
               text: "The east is disappointed."
-              weight: "(1 - 0.9 * loyalty(UKR)) * (0.1 if fact(unionist-UKR) else 1)"
+              weight: "(1 - 0.9 * loyalty(UKR))"
               do: [{shift: {variable: crimean-unrest, by: 0.1}}]
 
   black-sea-settled:
@@ -287,8 +283,7 @@ events:
               narrative: "{leader} chose to pipe the oil of Tengiz east to China, out of Moscow's reach"
               text: "The oil is yours. People ask what Moscow is for."
               if: "not disputed(KAZ, CHN)"
-              weight: >-
-                (0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)) * (1 - 0.9 * loyalty(KAZ)) * (0.1 if fact(unionist-KAZ) else 1)
+              weight: "(0.7 + affinity(KAZ, CHN) + grievance(KAZ, RUS)) * (1 - 0.9 * loyalty(KAZ))"
               do:
                 - set: {flag: kazakh-oil, to: true}
                 - shift: {legitimacy: KAZ, by: -0.04}

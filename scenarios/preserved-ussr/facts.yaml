@@ -41,20 +41,6 @@ facts:
   # An autocracy at odds with both its large neighbours makes no concessions.
   hostile-russia:
     condition: "regime(RUS) != 'democracy' and affinity(RUS, UKR) < 0 and affinity(RUS, KAZ) < 0"
-  # A new ruler who is much closer to the presidency than this world's own events bring that state, with or without a character.
-  # Russia's closeness is counted without what its own concessions have earned. The thresholds are model-labelled.
-  unionist-RUS:
-    condition: >-
-      present(UNI) and not recorded_leader(RUS) and affinity(RUS, UNI)
-      >= 0.28 + (0.25 if chosen(taxes) == 'concede' else 0) + (0.15 if chosen(oath) == 'national' else 0)
-  unionist-BLR: {condition: "present(UNI) and not recorded_leader(BLR) and affinity(BLR, UNI) >= 0.55"}
-  unionist-KAZ: {condition: "present(UNI) and not recorded_leader(KAZ) and affinity(KAZ, UNI) >= 0.65"}
-  unionist-KGZ: {condition: "present(UNI) and not recorded_leader(KGZ) and affinity(KGZ, UNI) >= 0.65"}
-  unionist-TJK: {condition: "present(UNI) and not recorded_leader(TJK) and affinity(TJK, UNI) >= 0.65"}
-  unionist-UZB: {condition: "present(UNI) and not recorded_leader(UZB) and affinity(UZB, UNI) >= 0.35"}
-  unionist-TKM: {condition: "present(UNI) and not recorded_leader(TKM) and affinity(TKM, UNI) >= 0.30"}
-  unionist-AZE: {condition: "present(UNI) and not recorded_leader(AZE) and affinity(AZE, UNI) >= 0.25"}
-  unionist-UKR: {condition: "present(UNI) and not recorded_leader(UKR) and affinity(UKR, UNI) >= 0.20"}
   junta:   # officers whom this world's script did not bring; its own are `flag(marshals)`
     condition: "present(UNI) and regime(UNI) == 'military' and hardness(UNI) > 0.5"
   working-alliance:   # `members` would also count those who are frozen or have given notice

@@ -124,7 +124,6 @@ events:
               text: "In nine months they will obey you. Your voters pay."
               weight: >-
                 (2 + variable(nationalists) - 3 * affinity(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.5 * hardness(RUS))
-                * (0.1 if fact(unionist-RUS) else 1)
               do:
                 - garrison: {id: rocket-forces, payer: RUS}
                 - shift: {legitimacy: RUS, by: -0.04}
@@ -174,8 +173,7 @@ events:
               narrative: "Kazakhstan paid for its pipeline with the money that it owed the Union"
               text: "Baku and Ashgabat have oil and gas too, and may leave."
               if: "present(UNI) and member(KAZ, USS) and contribution(KAZ, union) > 0"
-              weight: >-
-                (1.1 - (opinion(KAZ, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(KAZ)) * (0.1 if fact(unionist-KAZ) else 1)
+              weight: "(1.1 - (opinion(KAZ, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(KAZ))"
               do:
                 - set: {contribution: [KAZ, union], to: 0}
                 - shift: {opinion: [AZE, USS], by: -0.25}
@@ -221,7 +219,7 @@ events:
               title: "Sell cotton for dollars"
               narrative: "Uzbekistan sold its cotton abroad and put the dollars aside for its army"
               text: "You can pay officers in a crash. The granaries stay empty."
-              weight: "0.4 * (1 - 0.9 * loyalty(UZB)) * (0.1 if fact(unionist-UZB) else 1)"
+              weight: "0.4 * (1 - 0.9 * loyalty(UZB))"
               do: [{shift: {grievance: [RUS, UZB], by: 0.1}}]
   hungry-valley:
     title: "The crash leaves the Fergana valley without wages"
@@ -320,7 +318,7 @@ events:
               title: "Offer nothing"
               narrative: "Ukraine refused to pay for its gas in kind, and Russia closed the valve"
               text: "The gas stops. The West takes your side."
-              weight: "(1 - 0.9 * loyalty(UKR)) * (1 + 0.3 * turn(UKR)) * (0.1 if fact(unionist-UKR) else 1)"
+              weight: "(1 - 0.9 * loyalty(UKR)) * (1 + 0.3 * turn(UKR))"
               do:
                 - set: {flag: gas-cut, to: true}
                 - set: {variable: gas-debt, to: 0.2}

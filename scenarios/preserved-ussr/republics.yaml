@@ -2,23 +2,23 @@
 # What every republic faces: its garrison, the rouble, and whether to stay. Its support for the Union is `opinion(it, USS)` plus
 # `goodwill`.
 # `drift` is the yearly rate at which a republic's own politics cost it five points. A nationalist government campaigns against
-# the Union and multiplies that rate, and a loyalist one all but stops it. `unionist` names the republic's fact in facts.yaml.
+# the Union and multiplies that rate, and a loyalist one all but stops it.
 
 events:
-  belarus: {like: republic, with: {it: BLR, troops: belarus-district, drift: 0.08, unionist: unionist-BLR}}
-  kazakhstan: {like: republic, with: {it: KAZ, troops: steppe-army, drift: 0.13, unionist: unionist-KAZ}}
-  kyrgyzstan: {like: republic, with: {it: KGZ, troops: mountain-division, drift: 0.10, unionist: unionist-KGZ}}
-  tajikistan: {like: republic, with: {it: TJK, troops: dushanbe-division, drift: 0.08, unionist: unionist-TJK}}
-  uzbekistan: {like: republic, with: {it: UZB, troops: turkestan-district, drift: 0.20, unionist: unionist-UZB}}
-  turkmenistan: {like: republic, with: {it: TKM, troops: desert-corps, drift: 0.22, unionist: unionist-TKM}}
-  azerbaijan: {like: republic, with: {it: AZE, troops: baku-army, drift: 0.18, unionist: unionist-AZE}}
-  ukraine: {like: republic, with: {it: UKR, troops: black-sea-fleet, drift: 0.22, unionist: unionist-UKR}}
+  belarus: {like: republic, with: {it: BLR, troops: belarus-district, drift: 0.08}}
+  kazakhstan: {like: republic, with: {it: KAZ, troops: steppe-army, drift: 0.13}}
+  kyrgyzstan: {like: republic, with: {it: KGZ, troops: mountain-division, drift: 0.10}}
+  tajikistan: {like: republic, with: {it: TJK, troops: dushanbe-division, drift: 0.08}}
+  uzbekistan: {like: republic, with: {it: UZB, troops: turkestan-district, drift: 0.20}}
+  turkmenistan: {like: republic, with: {it: TKM, troops: desert-corps, drift: 0.22}}
+  azerbaijan: {like: republic, with: {it: AZE, troops: baku-army, drift: 0.18}}
+  ukraine: {like: republic, with: {it: UKR, troops: black-sea-fleet, drift: 0.22}}
 
 templates:
   republic:
     hazard:
       per_year: drift
-      times: "(12 if loyalty(it) < -0.5 else 1 - 0.9 * loyalty(it)) * (0.1 if fact(unionist) else 1)"
+      times: "(12 if loyalty(it) < -0.5 else 1 - 0.9 * loyalty(it))"
     when: "member(it, USS)"
     once: false
     do: [{shift: {opinion: [it, USS], by: -0.05}}]
@@ -77,8 +77,7 @@ templates:
                     {state} took over the wages, and with them the loyalty, of an unpaid Union garrison that had blocked the
                     railway
                   text: "While you pay, they obey you. Your budget feels it."
-                  weight: >-
-                    (1.6 - (opinion(it, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(it)) * (0.1 if fact(unionist) else 1)
+                  weight: "(1.6 - (opinion(it, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(it))"
                   do:
                     - garrison: {id: troops, payer: it}
                     - shift: {legitimacy: it, by: -0.03}
@@ -130,9 +129,7 @@ templates:
                   title: "Issue a national currency"
                   narrative: "{state} answered a shortage of roubles by issuing its own currency"
                   text: "You lose the transfers, and leaving becomes thinkable."
-                  weight: >-
-                    (0.7 + variable(inflation) - (opinion(it, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(it))
-                    * (0.1 if fact(unionist) else 1)
+                  weight: "(0.7 + variable(inflation) - (opinion(it, USS) + variable(goodwill))) * (1 - 0.9 * loyalty(it))"
                   do:
                     - shift: {variable: own-currencies, by: 1}
                     - set: {transfer: [it, union], to: 0}
@@ -166,9 +163,7 @@ templates:
                   title: "Call the referendum"
                   narrative: "{state} yielded to the crowds and called a referendum on independence"
                   text: "Moscow may let you go, buy you off or send troops."
-                  weight: >-
-                    (0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))) * (1 - 0.9 * loyalty(it))
-                    * (0.1 if fact(unionist) else 1)
+                  weight: "(0.8 + 6 * (0.4 - (opinion(it, USS) + variable(goodwill)))) * (1 - 0.9 * loyalty(it))"
                   do: [{shift: {legitimacy: it, by: 0.06}}]
                 refuse:
                   title: "Refuse"

@@ -40,7 +40,7 @@ events:
               title: "Stop paying"
               narrative: "{leader} answered the Union's first budget by stopping Russia's payments, three fifths of its income"
               text: "The Union has cash for two months. Then it must act."
-              weight: "(0.7 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
+              weight: "(0.7 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))"
               do:
                 - set: {variable: tax-clause, to: 1}
                 - set: {withheld: [RUS, union], to: 1}
@@ -76,9 +76,7 @@ events:
               title: "Keep the money"
               narrative: "{leader} sided with Russia's deputies and stopped the payments to the Union"
               text: "The Union's president must yield or fight."
-              weight: >-
-                (0.7 + variable(nationalists) + grievance(RUS, UNI) + variable(inflation)) * (1 - 0.9 * loyalty(RUS))
-                * (0.1 if fact(unionist-RUS) else 1)
+              weight: "(0.7 + variable(nationalists) + grievance(RUS, UNI) + variable(inflation)) * (1 - 0.9 * loyalty(RUS))"
               do:
                 - set: {withheld: [RUS, union], to: 1}
                 - shift: {legitimacy: RUS, by: 0.05}
@@ -110,9 +108,7 @@ events:
               title: "Refuse"
               narrative: "{leader} refused the Kremlin's offer of Siberian oil in exchange for a Union tax"
               text: "The money still passes through your hands."
-              weight: >-
-                (0.8 + variable(nationalists) + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))
-                * (0.1 if fact(unionist-RUS) else 1)
+              weight: "(0.8 + variable(nationalists) + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))"
               do: [{shift: {grievance: [UNI, RUS], by: 0.05}}]
 
   russia-withholds:
@@ -212,7 +208,7 @@ events:
               narrative: "{leader} paid the crews of the tanks around the Russian parliament, and the Union's army was shared out"
               text: "The army is shared out, and paying becomes voluntary."
               if: "back_pay(moscow-district) >= 1"
-              weight: "(1.0 + back_pay(moscow-district)) * (1 - 0.5 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
+              weight: "(1.0 + back_pay(moscow-district)) * (1 - 0.5 * loyalty(RUS))"
               do:
                 - set: {variable: army-clause, to: 0}
                 - set: {variable: tax-clause, to: 0}
@@ -224,9 +220,7 @@ events:
               narrative: >-
                 {leader}, besieged by tanks in the Russian parliament, called on the provincial garrisons to fight the Union
               text: "The provinces' garrisons side with you. It is civil war."
-              weight: >-
-                (0.8 + variable(nationalists)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.7 * hardness(RUS))
-                * (0.1 if fact(unionist-RUS) else 1)
+              weight: "(0.8 + variable(nationalists)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.7 * hardness(RUS))"
               do: [{garrison: {id: russian-districts, commander: RUS}}]
 
   garrison-war:
@@ -357,7 +351,7 @@ events:
               title: "Issue a Russian rouble"
               narrative: "Russia issued a rouble of its own, which ended the common currency"
               text: "The rouble zone ends, and with it a reason for the Union."
-              weight: "(0.5 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
+              weight: "(0.5 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))"
               do:
                 - set: {variable: currency-clause, to: 0}
                 - shift: {opinion: [RUS, USS], by: -0.06}
@@ -391,9 +385,7 @@ events:
               narrative: >-
                 a run on the rouble led Russia to cancel the old banknotes, leaving the other republics with worthless paper
               text: "Russia has its own money by Monday. The rest hold paper."
-              weight: >-
-                (1.0 + variable(nationalists)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.4 * hardness(RUS))
-                * (0.1 if fact(unionist-RUS) else 1)
+              weight: "(1.0 + variable(nationalists)) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.4 * hardness(RUS))"
               do:
                 - set: {variable: currency-clause, to: 0}
                 - shift: {variable: goodwill, by: -0.03}
@@ -539,7 +531,7 @@ events:
               text: "Popular at home. Neighbours eye their Russian minorities."
               weight: >-
                 (0.5 + variable(inflation) + variable(nato_weight) + grievance(RUS, UNI) - (opinion(RUS, USS) +
-                variable(goodwill))) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.9 * hardness(RUS)) * (0.1 if fact(unionist-RUS) else 1)
+                variable(goodwill))) * (1 - 0.9 * loyalty(RUS)) * (1 + 0.9 * hardness(RUS))
               do:
                 - set: {variable: nationalists, to: 1}
                 - shift: {opinion: [RUS, USS], by: -0.08}
@@ -582,9 +574,7 @@ events:
               narrative: "{leader}, emboldened by the oil boom, claimed both the wells and the taxes for Russia"
               text: "The wells are Russia's. The Union lives on contributions."
               if: "variable(resources-clause) > 0 or variable(tax-clause) == 2"
-              weight: >-
-                (0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))
-                * (0.1 if fact(unionist-RUS) else 1)
+              weight: "(0.7 + variable(nationalists) - 1.5 * affinity(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))"
               do:
                 - set: {variable: resources-clause, to: 0}
                 - set: {variable: tax-clause, to: 1}
@@ -666,7 +656,7 @@ events:
   russia-tires:   # the other republics drift in republics.yaml
     hazard:
       per_year: 0.1
-      times: "(12 if loyalty(RUS) < -0.5 else 1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
+      times: "(12 if loyalty(RUS) < -0.5 else 1 - 0.9 * loyalty(RUS))"
     when: "present(UNI) and member(RUS, USS) and variable(tax-clause) < 2"
     once: false
     do: [{shift: {opinion: [RUS, USS], by: -0.05}}]
@@ -706,7 +696,7 @@ events:
               narrative: "{leader} answered a mass petition to leave the Union by taking over its presidency instead"
               text: "Moscow has one president. The other republics take fright."
               if: "present(UNI) and variable(presidency-clause) != 1 and commands(RUS, russian-districts)"
-              weight: "(0.15 + 0.4 * variable(nationalists)) * (1 + 0.9 * hardness(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
+              weight: "(0.15 + 0.4 * variable(nationalists)) * (1 + 0.9 * hardness(RUS))"
               do: [{set: {flag: merged, to: true}}]
             leave:
               title: "Leave the Union"
@@ -714,7 +704,7 @@ events:
               text: "It cannot survive without Russia."
               weight: >-
                 (0.5 + 0.5 * variable(nationalists) + 5 * (0.42 - (opinion(RUS, USS) + variable(goodwill))))
-                * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)
+                * (1 - 0.9 * loyalty(RUS))
               do:
                 - leave: {organisation: USS, state: RUS}
                 - shift: {legitimacy: RUS, by: 0.05}
@@ -789,27 +779,6 @@ events:
     do:
       - set: {flag: union-ended, to: true}
       - set: {flag: marshals, to: false}
-      # The Union's peacekeepers go home. `guests` recalls every force in a country, so the conditions spare the alliance's.
-      - guests: {in: RUS, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, RUS) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: BLR, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, BLR) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: KAZ, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, KAZ) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: KGZ, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, KGZ) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: TJK, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, TJK) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: UZB, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, UZB) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: TKM, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, TKM) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: AZE, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, AZE) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: UKR, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, UKR) > 0 or deployed(CSTO) == 0)"
-      - guests: {in: TAT, do: leave}
-        if: "deployed(USS) > 0 and (troops_sent(UNI, TAT) > 0 or deployed(CSTO) == 0)"
       - leave: {organisation: USS, state: RUS}
       - leave: {organisation: USS, state: BLR}
       - leave: {organisation: USS, state: KAZ}

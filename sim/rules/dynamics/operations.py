@@ -9,9 +9,10 @@ from sim.rules.vocab.calendar import year_of
 from sim.rules.vocab.theatre import FROZEN_LINE, GOVERNMENT_FALLEN, SETTLED
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.crises.expeditions import is_scripted_expedition
-from sim.rules.world.forces import attach_to_next_crisis
+from sim.rules.world.forces import attach_to_next_crisis, order_home
 from sim.rules.world.military.arrivals import force_there
 from sim.rules.world.pools import crisis_slot
+from sim.rules.world.queries import is_dormant
 from sim.rules.world.rng import L_SEIZURE, random_uniform
 from sim.rules.world.row_types import CrisisRow, DeploymentRow
 from sim.rules.world.yearly_counters import this_year
@@ -98,7 +99,12 @@ def work(world, setting, force):
 def act(world, setting):
     """Simulate a week of every deployed force. Called on Mondays."""
     for force in range(world.now[0].deployments_used):
-        if world.deployments[force].serial > 0 and world.deployments[force].stage == kinds.IN_PLACE:
+        deployment = world.deployments[force]
+        is_out = deployment.serial > 0 and (deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE)
+        if is_out and deployment.organisation >= 0 and is_dormant(world, deployment.organisation):  # nobody is left to keep it up
+            order_home(world, force)
+            schedule_wakeup(world, world.now[0].day + 1)
+        elif is_out and deployment.stage == kinds.IN_PLACE:
             work(world, setting, force)
 
 

@@ -38,6 +38,7 @@ def variants():
             "coup": ("2022-01-05", {"leader": {"state": "KAZ", "how": "deposed"}}),
             "new leader": ("2022-01-05", {"leader": {"state": "KAZ"}}),
             "heir": ("2022-01-05", {"leader": {"state": "KAZ", "how": "died"}}),
+            "no alliance": ("2022-01-09", *leave("CSTO", "ARM", "BLR", "KGZ", "TJK", "RUS")),
             "late coup": ("2022-01-09", {"leader": {"state": "KAZ", "how": "deposed"}}),
         },
     )
@@ -117,15 +118,16 @@ def test_a_fall_ends_the_unrest_and_the_appeal(key, is_fall):
     assert came == 0 if is_fall else came >= 3
 
 
-def test_a_fall_sends_the_old_governments_guests_home():
+@pytest.mark.parametrize("key", ["late coup", "no alliance"])
+def test_guests_go_home_when_their_host_falls_or_their_alliance_ends(key):
     def stages(keys):
-        forces = (variants().run(keys, seed, "2022-01-10")[0].space.world.deployments for seed in SEEDS[:6])
+        forces = (variants().run(keys, seed, "2022-01-11")[0].space.world.deployments for seed in SEEDS[:6])
         return {
             int(one.stage) for table in forces for one in table if one.serial > 0 and one.host == variants().names.state("KAZ")
         }
 
     assert stages([]) <= {kinds.MOVING, kinds.IN_PLACE} and stages([])
-    assert stages(["late coup"]) <= {kinds.WITHDRAWING}
+    assert stages([key]) <= {kinds.WITHDRAWING}
 
 
 @pytest.mark.parametrize("world", ["real-timeline", "preserved-ussr", "siberia"])
