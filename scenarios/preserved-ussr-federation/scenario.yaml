@@ -78,7 +78,7 @@ events:
               title: "Seize the tax offices"
               narrative: "{leader} seized the Union's tax offices in Russia and cut off its income"
               text: "The Union gets nothing, and it commands the army."
-              weight: "(0.4 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS)) * (0.1 if fact(unionist-RUS) else 1)"
+              weight: "(0.4 + grievance(RUS, UNI)) * (1 - 0.9 * loyalty(RUS))"
               do:
                 - set: {variable: tax-clause, to: 1}
                 - set: {withheld: [RUS, union], to: 1}

@@ -30,7 +30,7 @@ def variants():
     return Variants(
         "real-timeline",
         {
-            "annexation": ("2019-12-08", {"merge": {"state": "BLR", "into": "RUS"}}),
+            "annexation": ("2019-12-08", {"merge": {"state": "BLR", "into": "RUS", "drop_later": True}}),
             "war": ("2016-03-02", {"war": {"from": "KAZ", "on": "KGZ", "intensity": 0.8}}),
             "conquest": ("2022-03-10", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "government_fallen"}}),
             "exit": ("2016-03-02", *leave("CSTO", "KAZ")),
