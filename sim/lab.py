@@ -84,7 +84,10 @@ def run(
         ScenarioError: The scenario or an override is invalid.
         ValueError: Another argument is invalid.
     """
-    start = build_at_start(load(world, as_texts(change)), crises=crises, uncertain=uncertainty(uncertain))
+    loaded = load(world, as_texts(change))
+    for warning in loaded.warnings:
+        Display().warn(warning.render())
+    start = build_at_start(loaded, crises=crises, uncertain=uncertainty(uncertain))
     if as_recorded_until is not None:
         start = batches.follow_record(start, os.fspath(world), str(as_date(as_recorded_until, "--from")))
     start, _ = with_agents(start, agents)

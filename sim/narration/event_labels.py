@@ -6,10 +6,11 @@ from typing import Any
 from sim.narration.history_phrases import LEADER_EXITS
 from sim.narration.names import display_name, sentence_case
 from sim.narration.phrases import with_article
+from sim.rules.vocab.history import CHARACTERS
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional
-from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
+from sim.scenario.models.effects.diplomacy import RULERS, Leader, LeaderExit
 from sim.scenario.models.effects.seats import Join, Leave
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.schema import Scenario
@@ -33,8 +34,24 @@ def describe_change(scenario: Scenario, name: str) -> str:
     """Return a variant's event as a change: its title or label with its year, and whether it has been switched off."""
     event = scenario.events[name]
     title = (_english(event.title) if event.title else label_untitled_event(scenario, name)).removesuffix(".")
-    title += f" ({event.at.year})" if event.at and str(event.at.year) not in title else ""
+    notes = [str(event.at.year)] if event.at and str(event.at.year) not in title else []
+    notes += describe_characters(scenario, name)
+    title += f" ({'; '.join(notes)})" if notes else ""
     return f"without “{title}”" if str(event.requires).lower() == "false" else title
+
+
+def describe_characters(scenario: Scenario, name: str) -> list[str]:
+    """Return "a hawk leads Russia" for each character that an event with a title gives. A label has them already."""
+    event = scenario.events[name]
+    return [
+        f"{_ruler(body.character)} leads {with_article(_name(scenario, body.state))}"
+        for effect in event.do
+        if event.title and isinstance(body := effect.body(), Leader) and body.character
+    ]
+
+
+def _ruler(character: str) -> str:
+    return str(RULERS[CHARACTERS.index(character)])
 
 
 def _label_crisis(scenario: Scenario, crisis: CrisisEffect) -> str:
@@ -49,6 +66,8 @@ def _label_effect(scenario: Scenario, effect: object) -> str:
     if isinstance(effect, Leader):
         leaving = f"the leader {LEADER_EXITS[effect.how]} and " if effect.how and effect.how != "term_ended" else ""
         successor = _english(effect.name) if effect.name else "a successor" if leaving else "a new leader"
+        if effect.character:
+            successor = f"{successor}, {_ruler(effect.character)}," if effect.name else _ruler(effect.character)
         return f"{_state(scenario, effect.state)}: {leaving}{successor} takes office"
     if isinstance(effect, LeaderExit):
         return f"{_state(scenario, effect.state)}: the leader {LEADER_EXITS[effect.how]}"

@@ -3,7 +3,7 @@
 from datetime import date
 
 from sim.narration import clause_phrases as wording
-from sim.narration.phrases import CLAUSES, INSTRUMENTS, SETTLED, with_article
+from sim.narration.phrases import CLAUSES, INSTRUMENTS, SETTLED, ZERO_CLAUSES, with_article
 from sim.narration.templates import DEFAULT_CONTEXT
 from sim.rules.vocab import kinds, law
 from sim.rules.vocab.number_format import percent
@@ -91,6 +91,8 @@ def describe_clause(clause: int, value: float, names: Names, language: str = "en
     if clause >= FIRST_DECLARED:
         return names.words("clause_levels", f"{names.clauses[clause - FIRST_DECLARED]}/{int(value)}", language)
     name = clause_name(clause)
+    if value == 0.0 and name in ZERO_CLAUSES:
+        return translate(ZERO_CLAUSES[name], language)
     if name in CLAUSES:
         return translate(CLAUSES[name], language, n=value)
     if name in SETTLED:

@@ -172,6 +172,16 @@ CLAUSES = translatable({
     "ratification_months": "a signatory is expected to ratify within {n:g} {n:one=month|other=months}",
 }, context="clause")  # fmt: skip
 """Templates for numeric charter clauses, by name (`sim.rules.world.tables.polity.CHARTERS`)."""
+ZERO_CLAUSES = translatable({
+    "days": "a request is put to the vote without delay",
+    "chair_months": "the chair does not rotate",
+    "secretary_years": "the charter sets no term for a secretary general",
+    "exit_months": "no period of notice applies to withdrawal",
+    "term_years": "the treaty has no time limit",
+    "arrears_years": "unpaid dues never cost a member its vote",
+    "ratification_months": "a signatory is expected to ratify without delay",
+}, context="clause")  # fmt: skip
+"""Sentences for those of `CLAUSES` whose value is 0, which mostly means "never" and not "at once"."""
 
 SETTLED = translatable({
     "other_alliances": (

@@ -32,8 +32,8 @@ from sim.scenario.tables.world import AS_DATED
 
 NEAR = 100.0 / theatre.KM_A_DEGREE
 """How far from the start of a fight, in degrees of latitude, a town may be for the fight to be "near" it."""
-BORDERLAND = 150.0 / theatre.KM_A_DEGREE
-"""How far from the enemy's land a town may be for the enemy to attack there."""
+BORDERLAND = 75.0 / theatre.KM_A_DEGREE
+"""How far from the border with the enemy a town may be for the enemy to attack there."""
 ROUNDING = 0.15
 """Degrees by which a town may miss its land, because its coordinates and the coasts are rounded."""
 
@@ -105,7 +105,7 @@ class Places:
             towns = [town for site in sites for town in state.towns.values() if town.at == site.at]
         for town in towns:
             is_true = distance_degrees(town.at, towns[0].at) <= NEAR and self._is_held(target, town.at, day)
-            if is_true and (enemy is None or self._is_facing(enemy, town.at, day)):
+            if is_true and (enemy is None or self._is_facing(target, enemy, town.at, day)):
                 return self.scenario.map.name_on(dict(town.name), today)
         return None
 
@@ -131,12 +131,27 @@ class Places:
         own = [piece for piece in near if state in (owners[piece], first_owners[piece], holders[piece])]
         return not own or holders[min(own, key=distances.__getitem__)] == state
 
-    def _is_facing(self, enemy: str, at: At, day: int) -> bool:
-        """Return whether a town is near land that the enemy holds or, if the map gives it none, near one of its towns."""
-        pieces = [piece for piece, holder in enumerate(self._claims_on(day)[1]) if holder == enemy]
-        if pieces:
-            return bool(self._distances_from(at)[pieces].min() <= BORDERLAND)
-        return any(distance_degrees(at, other) <= 2.0 * BORDERLAND for other in self._towns_of(enemy))
+    def _is_facing(self, state: str, enemy: str, at: At, day: int) -> bool:
+        """Return whether a state's town is near its border with the enemy.
+
+        Where the map gives one of them no land, the enemy's land or else its towns stand for that border.
+        """
+        holders = self._claims_on(day)[1]
+        ours, theirs = ([piece for piece, holder in enumerate(holders) if holder == one] for one in (state, enemy))
+        if not theirs:
+            return any(distance_degrees(at, other) <= 2.0 * BORDERLAND for other in self._towns_of(enemy))
+        if not ours:
+            return bool(self._distances_from(at)[theirs].min() <= BORDERLAND)
+        x, y, piece = self._corners_around(at)
+        near = np.hypot(x * np.cos(np.radians(at[1])), y).round(9) <= BORDERLAND
+        corners = (x + 1j * y)[near]
+        return bool(np.intersect1d(corners[np.isin(piece[near], ours)], corners[np.isin(piece[near], theirs)]).size)
+
+    def _corners_around(self, at: At) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
+        """Return how many degrees east and north of a point each corner of the atlas is, and the piece that it belongs to."""
+        atlas = self._claims.atlas
+        x, y = (atlas.lines.points[atlas.rings.points] - ((at[0] + 169.0) % 360.0 - 169.0, at[1])).T
+        return x, y, np.repeat(atlas.ring_piece, np.diff(atlas.rings.start))
 
     def _claims_on(self, day: int) -> tuple[list[str], list[str]]:
         """Return the owner and the holder of each piece. The land of a state that has ended is its heir's."""
@@ -157,8 +172,7 @@ class Places:
         """Return each piece's distance from a point in degrees of latitude: 0 inside it, else that of its nearest corner."""
         if at not in self._distances:
             atlas = self._claims.atlas
-            x, y = (atlas.lines.points[atlas.rings.points] - ((at[0] + 169.0) % 360.0 - 169.0, at[1])).T
-            piece, distances = np.repeat(atlas.ring_piece, np.diff(atlas.rings.start)), np.full(len(atlas.pieces), np.inf)
+            (x, y, piece), distances = self._corners_around(at), np.full(len(atlas.pieces), np.inf)
             np.minimum.at(distances, piece, np.hypot(x * np.cos(np.radians(at[1])), y).round(9))
             # A point is inside if a ray from it to the east crosses an odd number of the piece's edges.
             crosses = ((y[:-1] > 0.0) != (y[1:] > 0.0)) & ((x[:-1] * y[1:] > x[1:] * y[:-1]) == (y[1:] > y[:-1]))

@@ -172,6 +172,18 @@ def did_you_mean(word: object, candidates: Iterable[object]) -> str | None:
     return f"did you mean {', '.join(others)} or {last}?" if others else f"did you mean {last}?"
 
 
+LONGEST_LIST = 16
+"""The most keys or words that a remedy lists in full."""
+
+
+def list_briefly(words: Iterable[str]) -> str:
+    """Join the keys or words that the format allows. Of a long list, give the first few and the page that has the rest."""
+    names = [*dict.fromkeys(words)]
+    if len(names) <= LONGEST_LIST:
+        return ", ".join(names)
+    return f"{', '.join(names[:MOST_LISTED])} and {len(names) - MOST_LISTED} more, which docs/reference/scenario-format.md lists"
+
+
 def declare_or_use(sections: Iterable[str], candidates: Iterable[object]) -> str:
     """Return the remedy for an id that resembles none of the candidates, which are the keys of some sections."""
     names = [*map(str, candidates)]

@@ -286,7 +286,7 @@ def _examined(
     mark_free_history(written)
     faults += [warning for layer in layers for warning in layer.written.warnings]
     found = diagnose(written, layers[-1].written if len(layers) > 1 else None)
-    told = _told(_with_state_remedies(faults + found.faults, written, layers), layers)
+    told = _told(_with_remedies(faults + found.faults, written, layers), layers)
     if found.scenario is None or found.names is None or found.script is None or any(one.severity == "error" for one in told):
         return ExaminedScenario(told, written, found.scenario, layers=layers)
     loaded = LoadedScenario(found.scenario, found.names, found.script, told, written, file, overrides)
@@ -358,12 +358,17 @@ def _published_land(written: MergedSource, layers: tuple[Layer, ...]) -> list[Di
     return []
 
 
-def _with_state_remedies(faults: list[Diagnostic], written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:
+def _with_remedies(faults: list[Diagnostic], written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:
     if all(fault.severity != "error" for fault in faults):
         return faults
-    from sim.scenario.merging.unknown_states import with_state_remedy  # deferred: a valid scenario needs none of it
+    from sim.scenario.merging.dissolution import with_dissolution_remedy  # deferred: a valid scenario needs neither
+    from sim.scenario.merging.unknown_states import with_state_remedy
 
-    return [with_state_remedy(fault, written, layers[-1].written) if fault.severity == "error" else fault for fault in faults]
+    own = layers[-1].written
+    return [
+        with_dissolution_remedy(with_state_remedy(fault, written, own), written) if fault.severity == "error" else fault
+        for fault in faults
+    ]
 
 
 def _told(faults: Iterable[Diagnostic], layers: tuple[Layer, ...]) -> tuple[Diagnostic, ...]:

@@ -56,6 +56,10 @@ MEANT: dict[str, tuple[str, ...]] = {
     "unrest": ("revolt",),
     "victory": ("held",),
     "war": ("aggression", "attack"),
+    **dict.fromkeys(("hardliner", "hard_liner", "hardline", "hard_line", "hawkish", "militarist", "imperialist"), ("hawk",)),
+    **dict.fromkeys(("reformer", "reformist", "democrat", "dove", "dovish", "moderate", "pro_western"), ("liberal",)),
+    **dict.fromkeys(("loyal", "client", "puppet", "unionist", "pro_russian"), ("loyalist",)),
+    **dict.fromkeys(("separatist", "isolationist", "patriot", "ultranationalist"), ("nationalist",)),
 }
 """The possible meanings of each synonym. The first that is among the choices is used."""
 

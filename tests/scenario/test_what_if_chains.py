@@ -191,9 +191,10 @@ def test_a_ruler_without_a_policy_is_reported_and_each_remedy_changes_the_course
         return [fault for fault in found if fault.key == "ruler-without-policy"], is_on_course
 
     (fault,), is_on_course = outcome(text % ("", ""))
-    regime, effect = re.findall("`(.+?)`", fault.suggestion)
+    character, regime, effect = re.findall("`(.+?)`", fault.suggestion)
     assert is_on_course and "still follows on" in fault.message
     assert outcome(text % (f", {regime}", "")) == outcome(text % ("", f", {{{effect}}}")) == ([], False)
+    assert outcome(text % (f", {character}", "")) == ([], False)
 
 
 def test_events_of_one_day_happen_in_the_order_of_the_file():

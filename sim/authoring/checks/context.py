@@ -133,6 +133,11 @@ class LintContext:
         path = find_archive(file) or (file.parent if file.name == MAIN_FILE else file)
         return path.name if path.resolve().parent == scenario_folder().resolve() else str(path)
 
+    @property
+    def is_what_if(self) -> bool:
+        """Whether the scenario changes another's history, and has no record of its own."""
+        return self.own is not None and "extends" in self.own.data and "reference" not in self.own.data
+
     def command(self, name: str, event: str, seed: int) -> str:
         """Return the command line of `name` that examines an event in the same run as the check did."""
         overrides = [word for override in self.overrides for word in ("--set", override)]

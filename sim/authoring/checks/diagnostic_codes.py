@@ -28,6 +28,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("foreign-column", "syntax", "a feature's `owner` or `within` is no id, and is ignored", "correct or rename it"),
     CodeInfo("past-dropped", "meaning", "a later `span` drops the inherited events before it", "write `start: DAY` instead"),
     CodeInfo(
+        "past-rerun",
+        "meaning",
+        "a what-if about the time after the record has no `start`, so every run simulates the recorded years again",
+        "write the day after the record as `start`, or an early `start` to keep the rerun",
+    ),
+    CodeInfo(
         "change-undone",
         "meaning",
         "the scenario that is extended undoes a change of a membership, a clause, a base or a piece of land",
@@ -386,8 +392,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "ruler-without-policy",
         "meaning",
-        "a what-if installs a ruler but changes neither the state's regime nor, for good, its relations",
-        "add a `regime`, a shift of `orientation`, or a shift of `affinity` with `lasting: true`",
+        "a what-if's new ruler has no `character`, follows no fall, keeps the kind of regime and turns to no patron",
+        "add a `character`, a `regime`, a shift of `orientation`, or a lasting shift of `affinity` with a patron",
     ),
     CodeInfo(
         "attack-not-delivered",
@@ -423,7 +429,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "unguarded-leader",
         "meaning",
-        "in living history, an event, a choice or a card names a leader, and nothing asks whether that leader is in office",
+        "in living history, an event, a choice or a card names a leader, and nothing asks whether that leader is in office; "
+        "a what-if may name the ruler whom it replaces or keeps",
         "add `presumes: recorded_leader(STATE)` and a `plain_title`, or put that condition into `if`",
     ),
     CodeInfo(

@@ -174,7 +174,7 @@ def show_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace |
 def explain_without_ruling(start: "Start", decision: str | None, seed: int, as_json: bool, invited: Sequence[str] = ()) -> int:
     """Show how governments responded to an event without a council ruling, or report that there is nothing to explain."""
     from sim.authoring.checks.event_responses import answers, last_occurrence
-    from sim.scenario.errors import did_you_mean
+    from sim.scenario.models.event_search import suggest_event
 
     if decision is None:
         print_notice(f"no council ruled on anything in seed {seed}")
@@ -188,7 +188,7 @@ def explain_without_ruling(start: "Start", decision: str | None, seed: int, as_j
         values = {"event": decision, "seed": seed, "told": lines}
         write_json(values) if as_json else show_wrapped("\n".join(lines))
         return DONE
-    hint = did_you_mean(decision, start.scenario.events) if not event and decision[:1].isalpha() else None
+    hint = suggest_event(decision, start.scenario.events) if not event and decision[:1].isalpha() else None
     what = f"; {hint}" if hint else "; omit it to list all rulings of the run"
     print_notice(f"error: no ruling of seed {seed} is about {decision!r}{what}")
     return FAULT

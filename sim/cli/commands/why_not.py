@@ -48,10 +48,10 @@ def command(
 def show_conditions(start: "Start", event: str, seed: int, as_json: bool, quiet: bool) -> int:
     """Print when each clause of an event held in the run with `seed`. Return the exit code, which is 1 for an unknown event."""
     from sim.authoring.checks.why_not import trace_event
-    from sim.scenario.errors import did_you_mean
+    from sim.scenario.models.event_search import suggest_event
 
     if event not in start.scenario.events:
-        hint = did_you_mean(event, start.scenario.events)
+        hint = suggest_event(event, start.scenario.events)
         print_notice(f"error: {start.scenario.id} has no event {event!r}" + (f"; {hint}" if hint else ""))
         return FAULT
     compile_first(quiet)

@@ -7,7 +7,7 @@ from pydantic import BaseModel
 from pydantic_core import to_jsonable_python
 
 from sim.experiments.formatting.numbers import humanise
-from sim.narration.event_labels import label_untitled_event
+from sim.narration.event_labels import describe_characters, label_untitled_event
 from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.merging.crisis_defaults import derived_keys
 from sim.scenario.merging.state_mentions import mentions_in
@@ -239,7 +239,8 @@ def _different_leaves(old: Any, new: Any, path: tuple[str, ...]) -> Iterator[tup
 def _whole_event(verb: str, scenario: Scenario, name: str, definition: Mapping[str, Any]) -> Change:
     day = f" ({definition['at']})" if "at" in definition else ""
     detail = _compact({key: value for key, value in definition.items() if key != "at"})
-    return Change(f"{verb}{day}: {_event_title(scenario, name)}", f"events.{name}", detail)
+    characters = "".join(f" ({words})" for words in describe_characters(scenario, name))
+    return Change(f"{verb}{day}: {_event_title(scenario, name)}{characters}", f"events.{name}", detail)
 
 
 def _event_title(scenario: Scenario, name: str) -> str:

@@ -6,8 +6,9 @@ from pathlib import Path
 
 from sim.experiments.batch.errors import BatchError
 from sim.scenario.build import Start
-from sim.scenario.errors import Diagnostic, did_you_mean, quote
+from sim.scenario.errors import Diagnostic, quote
 from sim.scenario.load import LoadedScenario, load, load_extension
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import RECORD as RECORD
@@ -95,7 +96,7 @@ def _event_diagnostics(crises: tuple[Occasion, ...], scenario: Scenario, record:
     for one in crises:
         event, name = scenario.events.get(one.event), quote(one.event)
         if event is None or event.at is None:
-            hint = did_you_mean(one.event, scenario.events) or "give it with `--events FILE`, or name its event under `event`"
+            hint = suggest_event(one.event, scenario.events) or "give it with `--events FILE`, or name its event under `event`"
             problem = "and the scenario has no such event" if event is None else "which has no date and so no forecast origin"
             cause, remedy = f"is about {name}, {problem}", hint if event is None else "give the event an `at`"
             if one.source is None:

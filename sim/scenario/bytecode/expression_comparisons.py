@@ -12,7 +12,7 @@ from sim.scenario.bytecode.expression_functions import (
 )
 from sim.scenario.bytecode.expression_parser import DAY
 from sim.scenario.bytecode.expression_steps import ExpressionType, InstructionBuilder, with_article
-from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.errors import did_you_mean, list_briefly, quote
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import shorten
 from sim.scenario.models.suggestions import remedy_for_day
@@ -120,7 +120,7 @@ class Comparisons(InstructionBuilder):
             return self.day(node, str(term.literal))
         values = NAMED_VALUES[str(sort)]
         if shorten(term.literal) not in values:
-            hint = did_you_mean(term.literal, values) or f"one of {', '.join(values)}"
+            hint = did_you_mean(term.literal, values) or f"one of {list_briefly(values)}"
             self.tell("unknown-name", node, f"there is no {sort} {quote(term.literal)}", hint)
             return 0.0
         return float(values.index(shorten(term.literal)))

@@ -31,6 +31,7 @@ from sim.scenario.errors import did_you_mean, nearest, quote
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
 from sim.scenario.models.encoder import ENDING, FACT, Instruction, Lookup
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.unmodelled import remedy_for_nuclear
 
 MAX_DEPTH = 100
 """Maximum nesting depth."""
@@ -55,6 +56,7 @@ SAID_OTHERWISE = {
     "owner": "write owns(STATE, PIECE)",
     "controls": "write holds(STATE, PIECE)",
     "is_member": "write member(STATE, ORGANISATION)",
+    "character": "a condition reads a character by hardness(STATE), turn(STATE) or loyalty(STATE)",
     "option": "write chosen(EVENT) == 'OPTION'",
 }
 """Names that authors commonly try in conditions, with the suggestion for each."""
@@ -170,7 +172,8 @@ class _Compiler(Quantifiers, Comparisons):
             return self.tell("condition-syntax", node, f"{name} is a function", hint)
         if name in QUANTIFIER_SIGNATURES:
             return self.tell("condition-syntax", node, f"{name} is a function", f"write {QUANTIFIER_SIGNATURES[name]}")
-        meant = SAID_OTHERWISE.get(name.casefold()) or did_you_mean(name, (*WORDS, *FUNCTIONS, "true", "false"))
+        said = SAID_OTHERWISE.get(name.casefold()) or remedy_for_nuclear(name)
+        meant = said or did_you_mean(name, (*WORDS, *FUNCTIONS, "true", "false"))
         return self.tell("unknown-word", node, f"{quote(name)} is not defined here", meant)
 
     def call(self, node: ast.Call, register: int, depth: int) -> ExpressionType:
@@ -189,7 +192,7 @@ class _Compiler(Quantifiers, Comparisons):
         if name not in FUNCTIONS:
             if name in WORDS:
                 return self.tell("condition-syntax", node, f"{name} is written without brackets")
-            said = SAID_OTHERWISE.get(name.casefold())
+            said = SAID_OTHERWISE.get(name.casefold()) or remedy_for_nuclear(name)
             of_cards = () if self.lookup.history_calls is None else HISTORY_FUNCTIONS
             hint = said or did_you_mean(name, (*FUNCTIONS, *QUANTIFIERS, *OF_TWO, *of_cards, ENDING, FACT))
             return self.tell("unknown-function", node, f"there is no function {quote(name)}", hint)

@@ -17,6 +17,7 @@ from sim.rules.world.tables.quantities import REGISTER
 from sim.scenario.bytecode.bounds import ARITHMETIC, COMPARISONS, NO, YES, Bounds, Known, nothing_known, range_of
 from sim.scenario.bytecode.expression_history import HISTORY
 from sim.scenario.models.encoder import Instruction
+from sim.scenario.unmodelled import DIRECTIONS
 
 MOST_STEPS = 20_000
 """Maximum number of instructions explored. Beyond it, the conditions count as possible."""
@@ -37,6 +38,9 @@ WHOLE = (
 """Lookups with integer values."""
 AFTER_IT_FIRED = (opcodes.CRISIS_OPEN, opcodes.GRANTED, opcodes.CHOSEN, opcodes.OUTCOME)
 """Lookups that can be non-zero only after their event has fired."""
+ON_COURSE = opcodes.named("on_course")
+ZERO_ON_COURSE = tuple(map(opcodes.named, DIRECTIONS))
+"""Lookups that are 0 while a state is on its recorded course."""
 OPPOSITE = {
     opcodes.LESS: opcodes.AT_LEAST, opcodes.AT_LEAST: opcodes.LESS, opcodes.GREATER: opcodes.AT_MOST,
     opcodes.AT_MOST: opcodes.GREATER, opcodes.EQUAL: opcodes.UNEQUAL, opcodes.UNEQUAL: opcodes.EQUAL,
@@ -194,6 +198,9 @@ class _Path:
             self.take((opcodes.IS_MEMBER, a, b), int(found.low) in kinds.IN)
         elif op == opcodes.IS_MEMBER and found == YES:
             self.narrow((opcodes.MEMBERS, b, 0), opcodes.AT_LEAST, 1.0)
+        elif op == ON_COURSE and found == YES:
+            for direction in ZERO_ON_COURSE:
+                self.between((direction, a, b), 0.0, 0.0)
         elif op in OF_ONE and found == YES:
             others = [one for one, told in self.facts.items() if isinstance(one, tuple) and one[0] == op and told == YES]
             if any(one[1] != a and one[2] == b for one in others):

@@ -9,6 +9,7 @@ from sim.scenario.merging.inherited_states import fit_to_own_states
 from sim.scenario.merging.released_keys import has_path, load_released_keys
 from sim.scenario.merging.removals import drop_endings_about
 from sim.scenario.merging.retired_entries import Repairs
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import (
@@ -110,7 +111,8 @@ def _cut_fault(own: MergedSource, base: MergedSource, cut: Cut, text: str) -> Di
         known = base.value(above) if above else base.data
         where = base.where(above) if above else _files(base)
         message = f"there is no {quote(text)} to {verb}: looked for it in {where}"
-        hint = _full_path(base, cut.path) or (did_you_mean(cut.path[depth], known) if isinstance(known, dict) else None)
+        suggest = suggest_event if above == ("events",) else did_you_mean
+        hint = _full_path(base, cut.path) or (suggest(cut.path[depth], known) if isinstance(known, dict) else None)
         return own.fault(f"empty-{'removal' if verb == 'remove' else 'replacement'}", cut.by, message, hint)
     if verb == "remove" and _has(own, cut.path):
         message = f"{quote(text)} is removed here and given in {own.where(cut.path)}"

@@ -19,7 +19,9 @@ from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.migration.upgrade_keys import apply_changes, find_changes
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.common import first_day_of
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
+from sim.scenario.models.suggestions import remedy_for_unmodelled
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
@@ -210,7 +212,11 @@ def _unknown(written: MergedSource, text: str, column: int, path: KeyPath, shape
     """Return the error for an unknown part of a path."""
     known = known_keys(written, path, shape)
     turned = "-".join(reversed(part.split("-")))
-    hint = did_you_mean(turned if path == ("pairs",) and turned in known else part, known)
+    if path in (("events",), ("choices",)) and isinstance(events := written.data.get("events"), dict):
+        hint = suggest_event(part, events)
+    else:
+        hint = remedy_for_unmodelled((*path, part))
+    hint = hint or did_you_mean(turned if path == ("pairs",) and turned in known else part, known)
     if hint is None and known:
         shown = ", ".join(known[:12]) + (", …" if len(known) > 12 else "")
         hint = f"there are {shown}"

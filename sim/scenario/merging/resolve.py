@@ -21,6 +21,7 @@ from sim.scenario.merging.vanished_entries import read_without_vanished
 from sim.scenario.merging.voting import apply_voting
 from sim.scenario.merging.what_if import start_of
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.reader.catalogues import Translations
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.document import KeyPath
@@ -132,7 +133,8 @@ class Resolved(NamedTuple):
         """Return the error for a path that no layer defines."""
         depth = next(depth for depth in range(len(path)) if self.written.value(path[: depth + 1]) is None)
         holder = self.written.value(path[:depth]) if depth else self.written.data
-        hint = did_you_mean(path[depth], holder) if isinstance(holder, dict) else None
+        suggest = suggest_event if path[:depth] == ("events",) else did_you_mean
+        hint = suggest(path[depth], holder) if isinstance(holder, dict) else None
         return Diagnostic("error", "unknown-path", None, f"no file sets {quote(dotted)}", hint)
 
 

@@ -3,7 +3,7 @@
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 from sim.scenario.errors import Diagnostic
@@ -45,7 +45,7 @@ def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> lis
         layers: What each of its main files writes with its includes, base first.
 
     Returns:
-        The diagnostics about an author's events and bookmarks that are dated before `start`, and about `voting`.
+        The diagnostics about an author's events and bookmarks that are dated before `start`, a missing `start`, and `voting`.
     """
     start = start_of(written)
     faults = []
@@ -57,6 +57,8 @@ def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> lis
         if not is_dropped and any(str(mark.get("day")) < start for mark in marks):
             for section in GAME:
                 written.drop((section,))
+    elif "start" not in written.data:
+        faults += past_is_rerun(written, layers)
     return faults + apply_voting(written, layers, start)
 
 
@@ -96,6 +98,32 @@ def dated_too_early(written: MergedSource, layers: Sequence[MergedSource], start
             message = f"{section}.{name}.{key}: {day} is before `start`{source}, and history is as recorded until {start}"
             hint = f"write a later day, or `start: {day}`" + ("" if is_together else " there")
             yield written.fault("before-start", path, message, hint, severity="error" if is_together else "warning")
+
+
+def past_is_rerun(written: MergedSource, layers: Sequence[MergedSource]) -> Iterator[Diagnostic]:
+    """Yield a warning if a variant without a `start` is only about the time after the record, whose years it would simulate."""
+    own = layers[-1]
+    if "extends" not in own.data or "diverges" in own.data or _is_shipped(own):
+        return
+    days = [_valid_day(written.value(path)) for path in (("reference", "until"), ("diverges",), ("span", "from"), ("span", "to"))]
+    until, diverges, first, last = (day or "" for day in days)
+    if not all(days) or diverges <= until or last <= until:
+        return
+    variants = [layer for layer in layers if "extends" in layer.data and not _is_shipped(layer)]
+    files = files_in(variants) | {OPTION}
+    edited = {name for one in variants for name, _ in mapping_entries(one.data.get("events"))}
+    dated = [
+        day
+        for name, entry in mapping_entries(written.data.get("events"))
+        if (day := _valid_day(entry.get("at"))) and (name in edited or file_of(written, ("events", name, "at")) in files)
+    ]
+    removed = (text for one in variants if isinstance(listed := one.data.get("remove"), list) for text in listed)
+    if any(day <= until for day in dated) or any(str(text).startswith("events") for text in removed):
+        return
+    day, earliest = (date.fromisoformat(one) + timedelta(days=1) for one in (until, first))
+    message = f"there is no `start`, so each run simulates history again from {first}, and may differ from the record by {day}"
+    hint = f"write `start: {day}` to begin from the recorded state, or `start: {earliest}` to keep the rerun"
+    yield own.fault("past-rerun", ("extends",), message, hint, severity="warning")
 
 
 def _is_shipped(layer: MergedSource) -> bool:

@@ -23,9 +23,10 @@ from pydantic import (
 from pydantic_core import PydanticCustomError
 
 from sim.rules.vocab import kinds, law
-from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.errors import LONGEST_LIST, did_you_mean, quote
 from sim.scenario.reader.document import IDENTIFIER
 from sim.scenario.reader.languages import LANGUAGE_CODES
+from sim.scenario.unmodelled import remedy_for_nuclear
 
 Identifier = Annotated[
     str, Field(pattern=f"^{IDENTIFIER.pattern}$", description="letters, digits, `_` and `-`; begins with a letter")
@@ -124,15 +125,11 @@ UNKNOWN_WORD = "unknown_word"
 """The Pydantic error type for a word that is not in the vocabulary."""
 
 
-LISTED = 16
-"""Maximum number of words listed in a message."""
-
-
 def unknown_word(sort: str, word: object, known: Iterable[str], hint: str | None = None) -> PydanticCustomError:
     """Return the error for a word that is not in `known`, with a suggestion."""
     known = tuple(known)
-    listed = f"one of {', '.join(known)}" if len(known) <= LISTED else f"the guide lists every {sort}"
-    meant = hint or did_you_mean(word, known) or listed
+    listed = f"one of {', '.join(known)}" if len(known) <= LONGEST_LIST else f"the guide lists every {sort}"
+    meant = hint or remedy_for_nuclear(word) or did_you_mean(word, known) or listed
     return PydanticCustomError(UNKNOWN_WORD, "there is no {sort} {word}", {"sort": sort, "word": quote(word), "hint": meant})
 
 

@@ -24,6 +24,7 @@ from sim.rules.world.tables.quantities import (
     VARIABLE,
 )
 from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.protocols import NameIndex, ScenarioView
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -145,7 +146,8 @@ class Lookup:
         message = f"there is no {' or '.join(sorts)} {quote(name)}"
         other = next((sort for sort in SORTS if sort not in sorts and self.number(sort, name) >= 0), None)
         article = "an" if other and other[0] in "aeiou" else "a"
-        hint = f"{name} is {article} {other}" if other else self._called(sorts, name) or did_you_mean(name, candidates)
+        meant = (suggest_event(name, self.scenario.events) if EVENT in sorts else None) or did_you_mean(name, candidates)
+        hint = f"{name} is {article} {other}" if other else self._called(sorts, name) or meant
         if STATE in sorts and name in self.scenario.groups:
             hint = f"{name} is a group: " + (
                 f"write any({name}, …) or all({name}, …) about `it`" if text else "name one of its states here"

@@ -17,6 +17,7 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.synonyms import meant_word
+from sim.scenario.unmodelled import remedy_for_character, remedy_for_nuclear
 
 SAID_OTHERWISE: dict[str, tuple[str, ...]] = {
     "alliance": ("focus", "organisation"),
@@ -290,11 +291,15 @@ def remedy_for_key(written: MergedSource, path: KeyPath, shape: Shape | None) ->
     key, value = str(path[-1]), written.value(path)
     if value is None:
         return _cut_by_a_comma(written, path)
-    if len(path) > 1 and path[-2] in ("shift", "set"):
+    is_change = len(path) > 1 and path[-2] in ("shift", "set")
+    if is_change:
         for sort, section in (("flag", "flags"), ("variable", "variables")):
             if key in (written.value((section,)) or {}):
                 amount = "to" if path[-2] == "set" else "by"
                 return f"{key} is a {sort}: write {path[-2]}: {{{sort}: {key}, {amount}: {_plain(value)}}}"
+    if remedy := remedy_for_unmodelled(path, value if is_change else written.value((*path[:-1], "state"))):
+        return remedy
+    if is_change:
         if any(quantity.name == key and not quantity.is_written for quantity in REGISTER):
             return f"the model computes {key}, which conditions can read but no effect changes: remove this effect"
         if key in ONLY_SET:
@@ -309,6 +314,14 @@ def remedy_for_key(written: MergedSource, path: KeyPath, shape: Shape | None) ->
     there = written.value(path[:-1]) or {}
     meant = next((name for name in SAID_OTHERWISE.get(key, ()) if name in names and name not in there), None)
     return f"did you mean {quote(meant)}?" if meant and not nearest(key, names, 1) else None
+
+
+def remedy_for_unmodelled(path: KeyPath, state: object = None) -> str | None:
+    """Return the remedy for an unknown key about a character or nuclear weapons, or None. `state` is the one that is meant."""
+    key, holder = str(path[-1]), path[-2] if len(path) > 1 else None
+    if path[0] == "states" and len(path) > 2:
+        state, holder = path[1], "states" if len(path) == 3 else holder
+    return remedy_for_character(key, holder, state) or remedy_for_nuclear(key)
 
 
 def _plain(value: Any) -> str:

@@ -3,6 +3,7 @@
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.clauses import OTHERS, ClauseEntry
 from sim.scenario.models.effects import choice_in
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.validation.context import ValidationContext
 
 
@@ -45,7 +46,7 @@ def check_office_risks(review: ValidationContext) -> None:
         if risk.event is None:
             continue
         if (event := review.scenario.events.get(risk.event)) is None:
-            hint = did_you_mean(risk.event, review.scenario.events) or "declare it under `events`"
+            hint = suggest_event(risk.event, review.scenario.events) or "declare it under `events`"
             review.error("unknown-event", ("office_risks", name, "event"), f"there is no event {quote(risk.event)}", hint)
             continue
         if event.hazard is None:

@@ -9,8 +9,9 @@ from typing import Any, NamedTuple
 
 from pydantic import ValidationError
 
-from sim.scenario.errors import ID_RULE, Diagnostic, did_you_mean, nearest, quote
+from sim.scenario.errors import ID_RULE, Diagnostic, did_you_mean, list_briefly, nearest, quote
 from sim.scenario.models.common import UNKNOWN_WORD
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.introspection import SCENARIO, Shape, describe_value
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.suggestions import (
@@ -30,6 +31,7 @@ from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.renamed_keys import KINDS, follow_path
 from sim.scenario.reader.text_files import MAX_FAULTS
+from sim.scenario.unmodelled import remedy_for_nuclear
 from sim.utils.command_lines import quote_word
 
 KEY_MARK = "[key]"
@@ -38,6 +40,8 @@ A_DAY = "a date is written"
 """The start of the message for a malformed date."""
 MISSING, EXTRA = "missing", "extra_forbidden"
 """Pydantic error types."""
+NAMES_AN_EVENT = ("event", "after", "crisis", "of", "fight")
+"""The keys whose value is the id of an event."""
 MAX_DESCRIBED = 10 * MAX_FAULTS
 """Further errors are only counted, since finding a remedy for each of many thousands would take minutes."""
 
@@ -201,7 +205,7 @@ def _unknown_key(written: MergedSource, path: KeyPath, meant: str | None) -> Dia
     known = (meant,) if meant else shape.key_names() if shape else ()
     suggestion = remedy_for_key(written, path, shape) or did_you_mean(path[-1], known)
     if suggestion is None:
-        suggestion = f"{quote(meant)} is missing" if meant else f"it may have {', '.join(known)}"
+        suggestion = f"{quote(meant)} is missing" if meant else f"it may have {list_briefly(known)}"
     noun = shape.noun() if shape else "this mapping"
     return written.fault("unknown-key", path, f"{noun} has no key {quote(path[-1])}", suggestion, at_key=True)
 
@@ -210,6 +214,7 @@ def _missing(written: MergedSource, path: KeyPath, names: list[str]) -> Diagnost
     """Return the error for missing required keys."""
     shape = SCENARIO.at((*path, names[0]))
     needed = f": {shape.needed()}" if shape and len(names) == 1 else ""
+    needed = needed.replace(", ".join(shape.choices()), list_briefly(shape.choices())) if shape else needed
     return written.fault("missing-key", path, f"{dotted(path)} lacks {_quoted(names)}{needed}", at_key=True)
 
 
@@ -223,7 +228,7 @@ def _bad_key(written: MergedSource, complaint: ValidationIssue, shape: Shape | N
         suggestion = remedy_for_key(written, path, shape) or "a language is a two-letter code of ISO 639-1, such as en, ru or de"
         return written.fault("unknown-key", path, f"{dotted(path[:-1])} has no key {quote(key)}", suggestion, at_key=True)
     if complaint.sort == "literal_error":
-        suggestion = remedy_for_key(written, path, shape) or did_you_mean(key, choices) or f"one of {', '.join(choices)}"
+        suggestion = remedy_for_key(written, path, shape) or did_you_mean(key, choices) or f"one of {list_briefly(choices)}"
         return written.fault("unknown-key", path, f"{dotted(path[:-1])} has no key {quote(key)}", suggestion, at_key=True)
     if complaint.sort == UNKNOWN_WORD:
         return written.fault("unknown-name", path, f"{dotted(path[:-1])}: {complaint.words}", complaint.hint, at_key=True)
@@ -246,17 +251,21 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
         inside = (*path, *_named_last(complaint.words, value))
         is_day = complaint.words.startswith(A_DAY) or "day of the Gregorian calendar" in complaint.words
         hint = remedy_for_day(value) if is_day else remedy_for_rule(complaint.words, value)
+        hint = hint or _inherited_event(written, path)
         return written.fault("bad-value", inside, f"{dotted(path)}: {complaint.words}", hint, at_key=isinstance(value, dict))
     if complaint.sort == "string_pattern_mismatch":
         called = id_called(written, str(value), ("states", "organisations", "units", "bases"))
+        if path[-1] in NAMES_AN_EVENT:
+            called = suggest_event(value, _events(written)) or called
         return written.fault("bad-id", path, f"{dotted(path)}: {quote(value)} is not a valid id", called or ID_RULE)
     choices = (shape.choices() or (item.choices() if (item := shape.child(0)) else ())) if shape else ()
     if complaint.sort == "literal_error" and isinstance(value, str):
         is_number_too = shape is not None and any(way.annotation is float for way in shape.alternatives())
         other = remedy_for_value(shape, value) or f"write {shape.needed()}" if shape and is_number_too else None
-        suggestion = did_you_mean(value, choices) or other or f"one of {', '.join(choices)}"
+        suggestion = remedy_for_nuclear(value) or did_you_mean(value, choices) or other or f"one of {list_briefly(choices)}"
         return written.fault("unknown-name", path, f"{dotted(path)} cannot be {quote(value)}", suggestion)
     needed = complaint.words if complaint.sort == "wrong_sort" or shape is None else shape.needed()
+    needed = needed.replace(", ".join(choices), list_briefly(choices))
     key = "out-of-range" if "than_equal" in complaint.sort else "wrong-type"
     if complaint.sort in ("too_short", "too_long"):
         if isinstance(value, dict) and value:
@@ -270,6 +279,22 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
     if shape is not None and key == "wrong-type":
         hint = remedy_for_period(path, value) or remedy_for_value(shape, value)
     return written.fault(key, path, f"{dotted(path)} must be {needed}, not {describe_value(value)}", hint)
+
+
+def _events(written: MergedSource) -> dict[str, Any]:
+    events = written.data.get("events")
+    return events if isinstance(events, dict) else {}
+
+
+def _inherited_event(written: MergedSource, path: KeyPath) -> str | None:
+    """Suggest the inherited event that an entry was meant to change, if it is too incomplete to be a new one."""
+    event = written.value(path)
+    if len(path) != 2 or path[0] != "events" or "extends" not in written.data or not isinstance(event, dict):
+        return None
+    if event.keys() & {"at", "after", "on", "when", "hazard"} and event.keys() & {"do", "crisis"}:
+        return None
+    meant = suggest_event(path[1], {name: one for name, one in _events(written).items() if name != path[1]})
+    return meant and f"to change an inherited event, use its id: {meant}"
 
 
 def _named_last(words: str, value: Any) -> KeyPath:

@@ -9,10 +9,12 @@ from typing import Any
 
 from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.suggestions import id_called
 from sim.scenario.reader.document import IDENTIFIER, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.pair_keys import split_pair
+from sim.scenario.unmodelled import remedy_for_nuclear
 from sim.scenario.validation.pydantic_errors import dotted
 
 ANY, KEY = "*", "<key>"
@@ -168,7 +170,8 @@ def parameter_errors(written: MergedSource) -> list[Diagnostic]:
         path: KeyPath = ("parameters", name)
         if name not in known:
             message = f"there is no parameter {quote(name)}"
-            faults.append(written.fault("unknown-parameter", path, message, did_you_mean(name, known), at_key=True))
+            hint = remedy_for_nuclear(name) or did_you_mean(name, known)
+            faults.append(written.fault("unknown-parameter", path, message, hint, at_key=True))
             continue
         low, high = known[name].low, known[name].high
         for inside, number in _numbers(value):
@@ -230,7 +233,8 @@ def _unknown(written: MergedSource, path: KeyPath, name: str, sections: tuple[st
     words = " or ".join(SINGULAR[section] for section in sections)
     message = f"{dotted(path[:-1] if at_key else path)}: there is no {words} {quote(name)}"
     key = f"unknown-{SINGULAR[sections[0]]}"
-    hint = id_called(written, name, sections) or did_you_mean(name, candidates) or declare_or_use(sections, candidates)
+    meant = suggest_event(name, _section(written, "events")) if sections == ("events",) else did_you_mean(name, candidates)
+    hint = id_called(written, name, sections) or meant or declare_or_use(sections, candidates)
     if "states" in sections and name in _section(written, "groups"):
         hint = f"{name} is a group: name one of its states here"
     return written.fault(key, path, message, hint, at_key=at_key)

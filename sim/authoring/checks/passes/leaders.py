@@ -2,7 +2,7 @@
 
 import calendar
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date
 from difflib import get_close_matches
 from functools import cached_property
@@ -11,8 +11,10 @@ from typing import NamedTuple
 from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.finding import CERTAIN
 from sim.rules.vocab.history import DEMOCRATIC
+from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
+from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.series import knots, value_on
 from sim.scenario.passages import Passage, card_passages, event_passages
@@ -115,7 +117,7 @@ def _describe(leader: NamedLeader) -> str:
 def _check_event(view: LintContext, index: LeaderIndex, name: str, event: EventEntry) -> None:
     """Report the first unguarded leader of each of an event's texts. It may name the leader whom it installs."""
     installed = [body.name for body in bodies(event.do) if isinstance(body, Leader) and body.name is not None]
-    for passage, leader in _unguarded(index, event_passages(event), event.at or date.max, installed):
+    for passage, leader in _unguarded(index, event_passages(event), event.at or date.max, installed, _decided(view, event)):
         guard, hint = f"recorded_leader({leader.state})", "write the office instead of the name"
         if passage.path == ("title",):
             hint = f"add `presumes: {guard}` and a `plain_title` without the name, or `if: {guard}`"
@@ -124,8 +126,23 @@ def _check_event(view: LintContext, index: LeaderIndex, name: str, event: EventE
         view.tell(CODE, ("events", name, *passage.path), _describe(leader), hint, at_key=True)
 
 
+def _decided(view: LintContext, event: EventEntry) -> set[str]:
+    """Return the states whose ruler a what-if's event replaces or keeps. That ruler is its premise, and may be named."""
+    if not view.is_what_if or view.own is None or event.occurs == "conditioned":
+        return set()
+    events, own = view.scenario.events, as_mapping(view.own.data.get("events"))
+    cancelled = [events[body.event] for body in bodies(event.do) if isinstance(body, Cancel) and body.event in events]
+    cancelled += [events[name] for name in own if name in events and str(events[name].requires).lower() == "false"]
+    states = {body.state for one in (event, *cancelled) for body in bodies(one.do) if isinstance(body, Leader | LeaderExit)}
+    states |= {one.crisis.target for one in cancelled if one.crisis is not None and one.crisis.kind in ("unrest", "coup")}
+    # A removed event no longer says whose ruler it would have replaced, so the file's first event may name anyone.
+    first = min((day for name in own if name in events and (day := events[name].at)), default=None)
+    has_removal = any(str(text).startswith("events.") for text in view.own.data.get("remove") or ())
+    return {*view.scenario.states} if has_removal and first is not None and event.at == first else states
+
+
 def _unguarded(
-    index: LeaderIndex, passages: Iterable[Passage], day: date, installed: list[dict[str, str]]
+    index: LeaderIndex, passages: Iterable[Passage], day: date, installed: list[dict[str, str]], decided: Collection[str] = ()
 ) -> Iterator[tuple[Passage, NamedLeader]]:
     """Yield each passage that names a leader without a condition on who leads that state, with the first such leader."""
     facts = index.view.scenario.facts
@@ -134,7 +151,7 @@ def _unguarded(
             *passage.guards,
             *(facts[name].condition for name in FACT.findall(" ".join(passage.guards)) if name in facts),
         ]
-        guarded = GUARD.findall(" ".join(conditions))
+        guarded = [*GUARD.findall(" ".join(conditions)), *decided]
         named = (
             leader
             for language, text in passage.text.items()
@@ -195,6 +212,8 @@ def leaders_without_successor(view: LintContext) -> None:
         if entry.government.successors != "recorded" or entry.government.elections.term_limit == 0:
             continue
         own = changes.get(state, [])
+        if any(isinstance(one.body, Leader) and one.body.character for one in own):
+            continue  # the state leaves its course, so its later leaders are generated
         due = _end_of_last_term(scenario, state, own)
         if due is None or due >= last_year or _last_regime(scenario, state, own) != "democracy":
             continue

@@ -7,6 +7,7 @@ from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.finding import CERTAIN
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.effects import choice_in
+from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.short_text import PLACEHOLDERS, STORY_PLACEHOLDERS
 from sim.scenario.reader.discovery import shipped
 from sim.scenario.reader.document import KeyPath
@@ -39,7 +40,7 @@ def threads_of_nothing(view: LintContext) -> None:
     for path, patterns in lists.items():
         for place, pattern in enumerate(patterns if (view.own or view.written).value(path) is not None else ()):
             if not any(fnmatchcase(one, pattern) for one in known):
-                hint = did_you_mean(pattern, known) or "correct the id or remove it"
+                hint = did_you_mean(pattern, known) or suggest_event(pattern, scenario.events) or "correct the id or remove it"
                 view.tell("unused-thread-entry", (*path, place), f"no event, card or clause matches {quote(pattern)}", hint)
 
 

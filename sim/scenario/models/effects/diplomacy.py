@@ -3,16 +3,19 @@
 from datetime import date
 from typing import Annotated, Literal
 
-from pydantic import Field, model_validator
+from pydantic import Field, field_validator, model_validator
 
 from sim.rules.script import opcodes
 from sim.rules.vocab import history, kinds
-from sim.scenario.models.common import Identifier, Signed, Text
+from sim.scenario.errors import did_you_mean
+from sim.scenario.models.common import Identifier, Signed, Text, unknown_word
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import ShareAmount, SignedAmount, States, listed
 from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of, of_organisation, untold
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.history_entries import Pair, Regime, Term, Year
+from sim.scenario.unmodelled import CHARACTER_WORDS
+from sim.utils.language.messages import translatable
 
 BASES = ("", "open", "closed")
 """The states of a base in an instruction."""
@@ -23,6 +26,10 @@ PRESSURES = {
     kinds.TRADE_BAN: ("a ban on your trade by {}", "a ban on trade with {}", "a ban by {} on trade with {}"),
 }
 """Templates for pressures and rewards, as seen by the recipient, the sender and a third party."""
+RULERS = translatable({
+    history.LIBERAL: "a liberal", history.LOYALIST: "a loyalist", history.NATIONALIST: "a nationalist", history.HAWK: "a hawk",
+})  # fmt: skip
+"""What a leader of each character is called."""
 
 
 def describe_base(reader: Reader, row: Instruction, more: Instruction) -> str:
@@ -116,7 +123,8 @@ def describe_leader(reader: Reader, row: Instruction, more: Instruction) -> str:
     """Describe a change of a state's leader."""
     text = reader.say("a new leader in {}") if row.op == opcodes.LEADER else reader.say("the leader of {} leaves office")
     change = reader.say(", stability {}").format(amount_of(reader, row)) if row.x else ""
-    return text.format(reader.state(row.a, "your country")) + change
+    character = f" ({reader.say(RULERS[more.b])})" if more.op == opcodes.MORE and more.b in RULERS else ""
+    return text.format(reader.state(row.a, "your country")) + character + change
 
 
 class Leader(EffectBody):
@@ -140,6 +148,15 @@ class Leader(EffectBody):
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     name: Text | None = Field(None, description="the leader's name, for the chronicle, the article and the screens")
     term: Term = Field(1, description="which term of the leader begins, for a democracy's term limit")
+
+    @field_validator("character", mode="before")
+    @classmethod
+    def _is_a_character(cls, word: object) -> object:
+        if isinstance(word, str) and word not in history.CHARACTERS[1:]:
+            meant = did_you_mean(word, history.CHARACTERS[1:])
+            hint = f"{meant} A character is {CHARACTER_WORDS}" if meant else f"write {CHARACTER_WORDS}, or leave the key out"
+            raise unknown_word("character", word, history.CHARACTERS[1:], hint)
+        return word
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row, and another for a later term or a character."""

@@ -12,8 +12,10 @@ from sim.scenario.models.common import Strict, unknown_word
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.encoder import Instruction
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.unmodelled import remedy_for_character, remedy_for_nuclear
 
 EFFECTS_SAID_OTHERWISE = {
+    "abolish": "dissolve",
     "accede": "join",
     "admit": "join",
     "aggression": "war",
@@ -26,6 +28,7 @@ EFFECTS_SAID_OTHERWISE = {
     "coup": "leader",
     "declare_war": "war",
     "deploy": "send_troops",
+    "disband": "dissolve",
     "election": "leader",
     "embargo": "pressure",
     "end_war": "ceasefire",
@@ -127,6 +130,7 @@ def one_of(bodies: Iterable[type[EffectBody]]) -> Any:
             return written
         given = [key for key in written if key != GUARD] if isinstance(written, dict) else []
         remedies = [BESIDE_AN_EFFECT[key] for key in given if key in BESIDE_AN_EFFECT and len(written) > 1]
+        remedies += ["write `character` inside the effect `leader`"] if "character" in given and len(given) > 1 else []
         if len(given) != 1 or remedies:
             found = f", not {len(given)} keys" if isinstance(written, dict) and len(given) != 1 else ""
             found += f"; {remedies[0]}" if remedies else ""
@@ -138,7 +142,8 @@ def one_of(bodies: Iterable[type[EffectBody]]) -> Any:
             raise ValueError("a choice cannot be nested: add a follow-up event with `on: option_chosen`")
         if key not in keys:
             meant = EFFECTS_SAID_OTHERWISE.get(str(key).casefold())
-            raise unknown_word("effect", key, keys, f'did you mean "{meant}"?' if meant in keys else None)
+            other = remedy_for_character(str(key), "set") or remedy_for_nuclear(key)
+            raise unknown_word("effect", key, keys, f'did you mean "{meant}"?' if meant in keys else other)
         return written
 
     union: Any = Union[tuple(_wrapped(body) for body in bodies)]  # type: ignore[invalid-annotation]  # noqa: UP007

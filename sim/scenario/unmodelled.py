@@ -1,0 +1,40 @@
+"""Remedies for what authors ask of the scenario language where it has no such key, effect or function."""
+
+import re
+
+from sim.rules.vocab.history import CHARACTERS
+
+NUCLEAR = re.compile(r"nuclear|nuke|atomic|warhead|(?<![a-z])(?:wmds?|icbms?)(?![a-z])|(?:the|has|a|h)[-_ ]bomb$|^bomb$", re.I)
+NO_DETERRENCE = (
+    "the model has no nuclear weapons and no nuclear deterrence, and `great_power` does not stand for them; "
+    "to make a state harder to attack, raise its `active_military` or let it `join` an alliance"
+)
+DIRECTIONS = ("hardness", "turn", "loyalty")
+"""The functions by which a condition reads a character."""
+CHARACTER_WORDS = f"{', '.join(CHARACTERS[1:-1])} or {CHARACTERS[-1]}"
+ONLY_BY_LEADER = f"only the effect `leader` gives a government a character ({CHARACTER_WORDS})"
+
+
+def remedy_for_nuclear(word: object) -> str | None:
+    """Return the remedy for an unknown word that is about nuclear weapons, or None for any other."""
+    return NO_DETERRENCE if NUCLEAR.search(str(word)) else None
+
+
+def remedy_for_character(key: str, holder: object, state: object = None) -> str | None:
+    """Return the remedy for a character, or one of its `DIRECTIONS`, under a key that cannot have it; otherwise None.
+
+    Args:
+        key: The unknown key.
+        holder: The key of the mapping that has it.
+        state: The state that the author means, if that is known.
+    """
+    example = f"`leader: {{state: {state if isinstance(state, str) else 'STATE'}, character: hawk}}`"
+    if key in DIRECTIONS and holder in ("set", "shift", "leader", "leader_exit", "government", "states"):
+        return f"{key} follows from a character, and {ONLY_BY_LEADER}: write {example}"
+    if key != "character":
+        return None
+    if holder == "leader_exit":
+        return f"{ONLY_BY_LEADER}: name the successor with {example}, whose `how` says how the predecessor left"
+    if holder in ("government", "states"):
+        return f"{ONLY_BY_LEADER}: write {example} in an event, which may be on the first day"
+    return f"{ONLY_BY_LEADER}: write {example} under an event's `do`"
