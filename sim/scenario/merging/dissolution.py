@@ -19,7 +19,7 @@ def with_dissolution_remedy(fault: Diagnostic, written: MergedSource) -> Diagnos
         return fault
     end = len(fault.path) - fault.path[::-1].index("do") + 1
     for key, body in as_mapping(written.value(fault.path[:end])).items():
-        if str(key).casefold().startswith(VERBS) and (organisation := _organisation(str(key), body, written)):
+        if key.casefold().startswith(VERBS) and (organisation := _organisation(key, body, written)):
             day = written.value((*fault.path[:2], "at"))
             leave = f"{{leave: {{organisation: {organisation}, state: it}}}}"
             event = f"{{for: members({organisation}), at: {day if isinstance(day, str) else 'DAY'}, do: [{leave}]}}"
@@ -34,6 +34,6 @@ def _organisation(key: str, body: Any, written: MergedSource) -> str | None:
     values = [one for name, one in body.items() if name != "heir"] if isinstance(body, dict) else [body]
     words = {one.casefold() for one in values if isinstance(one, str) and one not in states}
     for id, entry in as_mapping(written.data.get("organisations")).items():
-        if words & {str(name).casefold() for name in (id, *names_of(entry))}:
+        if words & {name.casefold() for name in (id, *names_of(entry))}:
             return id
     return "ORGANISATION" if key.endswith(NOUNS) or not as_mapping(body).keys().isdisjoint(NOUNS) else None

@@ -21,11 +21,11 @@ MOST_WORDS = 12
 def suggest_event(name: object, events: Mapping[str, Any]) -> str | None:
     """Return a suggestion for an unknown event id, or None. The events may be validated or as they are written."""
     text = str(name)
-    if any(edit_distance(text.casefold(), str(one).casefold()) <= TYPING_ERRORS for one in nearest(text, events, 1)):
+    if any(edit_distance(text.casefold(), one.casefold()) <= TYPING_ERRORS for one in nearest(text, events, 1)):
         return did_you_mean(text, events)
     wanted = [*dict.fromkeys(word for word in WORD.findall(text.casefold()) if word not in FILLERS)][:MOST_WORDS]
     titled = {id: titles for id, event in events.items() if (titles := _titles(event))}
-    scores = {id: _score(wanted, str(id), titles, _field(events[id], "at")) for id, titles in titled.items()}
+    scores = {id: _score(wanted, id, titles, _field(events[id], "at")) for id, titles in titled.items()}
     best = max(scores.values(), default=(0.0, 0.0))
     if not wanted or best[0] < len(wanted):
         spelling = did_you_mean(text, events)
