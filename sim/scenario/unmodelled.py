@@ -6,7 +6,7 @@ from sim.rules.vocab.history import CHARACTERS
 
 NUCLEAR = re.compile(r"nuclear|nuke|atomic|warhead|(?<![a-z])(?:wmds?|icbms?)(?![a-z])|(?:the|has|a|h)[-_ ]bomb$|^bomb$", re.I)
 NO_DETERRENCE = (
-    "the model has no nuclear weapons and no nuclear deterrence, and `great_power` does not stand for them; "
+    "the model has no nuclear deterrence, not even for a `great_power`; "
     "to make a state harder to attack, raise its `active_military` or let it `join` an alliance"
 )
 DIRECTIONS = ("hardness", "turn", "loyalty")

@@ -105,6 +105,8 @@ def past_is_rerun(written: MergedSource, layers: Sequence[MergedSource]) -> Iter
     own = layers[-1]
     if "extends" not in own.data or "diverges" in own.data or _is_shipped(own):
         return
+    if "events" not in own.data and own.data.keys() & set(GAME):  # a game begins at its bookmark
+        return
     days = [_valid_day(written.value(path)) for path in (("reference", "until"), ("diverges",), ("span", "from"), ("span", "to"))]
     until, diverges, first, last = (day or "" for day in days)
     if not all(days) or diverges <= until or last <= until:
