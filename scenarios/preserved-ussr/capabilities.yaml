@@ -103,7 +103,7 @@ events:
   joint_air_defence_1995:
     title: "Joint air defence gives one picture from Brest to Khorog"
     narrative: "a joint air defence system began to watch the skies from Brest to Khorog"
-    presumes: "member(TJK, CSTO)"
+    presumes: "member(TJK, CSTO) and loyalty(BLR) > -0.5"
     plain_title: "The allies join their air defences"
     at: 1995-02-10
     if: "fact(alliance) and status(BLR, CSTO) == 'member' and status(KAZ, CSTO) == 'member'"

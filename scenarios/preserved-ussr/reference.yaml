@@ -51,18 +51,23 @@ reference:
     "ukraine-gone": {shifts: -0.15}
     "eastern-pipeline": {shifts: -0.2}
   script:
-    ["suusamyr_1992", "nura_2008", "garrison-war-lost", "presidencies-merge", "marshals-govern", "union-ends", "union-term-ends",
-     "russian-term-ends", "russia-alone", "marshals-retire", "northern-rising", "tashkent-treaty", "karabakh-war", "valley-rises",
+    ["suusamyr_1992", "nato_1999", "nato_2004", "nura_2008", "garrison-war-lost", "presidencies-merge", "marshals-govern",
+     "union-ends", "loose-warheads", "taxes", "oath", "union-term-ends", "russian-term-ends", "russia-alone", "marshals-retire",
+     "warheads", "crimea", "caspian-oil", "northern-rising", "tashkent-treaty", "karabakh-war", "hungry-valley", "valley-rises",
      "exiles-attack", "tajik-war", "kabul-falls", "mountain-raid", "panj-crossing", "opium-route", "terror_alone",
      "terror_in_spite", "separate-ways-BLR", "separate-ways-KAZ", "separate-ways-KGZ", "separate-ways-TJK", "separate-ways-UZB",
-     "separate-ways-AZE", "separate-ways-ARM", "garrison-war", "crimean-rising", "fergana-rising", "karabakh_again",
-     "chechen-war", "belarus-rising", "belarus-breaks-free", "kazakhstan-rising", "kazakhstan-breaks-free", "kyrgyzstan-rising",
-     "kyrgyzstan-breaks-free", "tajikistan-rising", "tajikistan-breaks-free", "uzbekistan-rising", "uzbekistan-breaks-free",
-     "turkmenistan-rising", "turkmenistan-breaks-free", "azerbaijan-rising", "azerbaijan-breaks-free", "ukraine-rising",
-     "ukraine-breaks-free", "belarus-secession", "belarus-walks-out", "kazakhstan-secession", "kazakhstan-walks-out",
-     "kyrgyzstan-secession", "kyrgyzstan-walks-out", "tajikistan-secession", "tajikistan-walks-out", "uzbekistan-secession",
-     "uzbekistan-walks-out", "turkmenistan-secession", "turkmenistan-walks-out", "azerbaijan-secession", "azerbaijan-walks-out",
-     "ukraine-secession", "ukraine-walks-out", "ultimatum-expires-AZE", "ultimatum-expires-TKM", "ultimatum-expires-UZB"]
+     "separate-ways-AZE", "separate-ways-ARM", "china-offers-KAZ", "china-offers-KGZ", "china-offers-UZB", "china-offers-TKM",
+     "turkey-offers-AZE", "turkey-offers-KAZ", "turkey-offers-UZB", "garrison-war", "crimean-rising", "fergana-rising",
+     "railway-offer", "karabakh_again", "chechen-war", "western-sanctions", "belarus-rising", "belarus-breaks-free",
+     "belarus-gone", "kazakhstan-rising", "kazakhstan-breaks-free", "kazakhstan-gone", "kyrgyzstan-rising",
+     "kyrgyzstan-breaks-free", "kyrgyzstan-gone", "tajikistan-rising", "tajikistan-breaks-free", "tajikistan-gone",
+     "uzbekistan-rising", "uzbekistan-breaks-free", "uzbekistan-gone", "turkmenistan-rising", "turkmenistan-breaks-free",
+     "turkmenistan-gone", "azerbaijan-rising", "azerbaijan-breaks-free", "azerbaijan-gone", "ukraine-rising",
+     "ukraine-breaks-free", "ukraine-gone", "eastern-pipeline", "belarus-secession", "belarus-walks-out", "kazakhstan-secession",
+     "kazakhstan-walks-out", "kyrgyzstan-secession", "kyrgyzstan-walks-out", "tajikistan-secession", "tajikistan-walks-out",
+     "uzbekistan-secession", "uzbekistan-walks-out", "turkmenistan-secession", "turkmenistan-walks-out", "azerbaijan-secession",
+     "azerbaijan-walks-out", "ukraine-secession", "ukraine-walks-out", "ultimatum-expires-AZE", "ultimatum-expires-TKM",
+     "ultimatum-expires-UZB"]
   balances:
     "panj-crossing": {defenders: 3524, attackers: 14257}
   events: {}

@@ -189,7 +189,7 @@ events:
     at: 2012-01-18
     if: >-
       not fired(taliban_2021) and fired(september_11_2001) and hardness(USA) > -0.5 and not disputed(UZB, USA)
-      and not at_war(UZB, USA) and turn(UZB) > -0.5
+      and not at_war(UZB, USA) and turn(UZB) > -0.5 and (on_course(UZB) or affinity(UZB, USA) > -0.4)
     do:
       - pressure: {kind: aid, from: USA, on: UZB, strength: 0.4, days: 1000}
       - shift: {affinity: [UZB, USA], by: 0.20}

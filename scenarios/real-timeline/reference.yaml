@@ -127,12 +127,14 @@ reference:
      "atambayev_2011", "putin_2012", "hollande_2012", "nikolic_2012", "xi_2013", "leanca_2013", "rouhani_2013",
      "georgian_dream_2013", "maidan_2014", "crimea_2014", "poroshenko_2014", "donbas_2014", "ghani_2014", "kvirikashvili_2015",
      "filip_2016", "may_2016", "mirziyoyev_2016", "dodon_2016", "trump_2017", "macron_2017", "vucic_2017", "syria_2017",
-     "jeenbekov_2017", "velvet_2018", "pashinyan_2018", "bakhtadze_2018", "erdogan_2018", "tokayev_2019", "zelensky_2019",
-     "johnson_2019", "gakharia_2019", "karabakh_2020", "japarov_2020", "sandu_2020", "biden_2021", "garibashvili_2021",
-     "kyrgyz_tajik_2021", "syunik_2021", "tajik_afghan_2021", "raisi_2021", "akhundzada_2021", "scholz_2021", "kazakhstan_2022",
-     "donbas_2022", "ukraine_2022", "turkmen_son_2022", "truss_2022", "armenia_sept_2022", "kyrgyz_tajik_sept_2022", "sunak_2022",
-     "wagner_2023", "karabakh_2023", "kobakhidze_2024", "raisi_dies_2024", "starmer_2024", "pezeshkian_2024", "kursk_2024",
-     "trump_2025", "merz_2025", "tajik_border_attacks_2025"]
+     "jeenbekov_2017", "velvet_2018", "pashinyan_2018", "minsk_baku_2018", "bakhtadze_2018", "erdogan_2018",
+     "moscow_yerevan_2018", "minsk_yerevan_2018", "tokayev_2019", "zelensky_2019", "johnson_2019", "gakharia_2019",
+     "karabakh_2020", "japarov_2020", "sandu_2020", "biden_2021", "garibashvili_2021", "kyrgyz_tajik_2021", "syunik_2021",
+     "tajik_afghan_2021", "raisi_2021", "akhundzada_2021", "scholz_2021", "kazakhstan_2022", "donbas_2022", "moscow_baku_2022",
+     "ukraine_2022", "turkmen_son_2022", "truss_2022", "armenia_sept_2022", "kyrgyz_tajik_sept_2022", "sunak_2022", "wagner_2023",
+     "karabakh_2023", "kobakhidze_2024", "raisi_dies_2024", "starmer_2024", "pezeshkian_2024", "kursk_2024",
+     "armenia_us_charter_2025", "trump_2025", "kyrgyz_tajik_treaty_2025", "armenia_eu_law_2025", "merz_2025",
+     "taliban_recognised_2025", "washington_declaration_2025", "tajik_border_attacks_2025", "iran_strikes_2026"]
   balances:
     "nakhchivan_1992": {defenders: 3501, attackers: 6236}
     "karabakh_1992_94": {defenders: 3505, attackers: 6221}

@@ -48,9 +48,10 @@ SETTLEMENTS = translatable({
 """Templates for a generated settlement, by its reason."""
 ALARMS = translatable({
     history.OF_WAR: "its attack on {victim}", history.OF_ANNEXATION: "its absorption of {victim}",
-    history.OF_CONQUEST: "the government that it has imposed on {victim}",
+    history.OF_CONQUEST: "the government that it has imposed on {victim}", history.OF_TURN: "its turn to {victim}",
+    history.OF_EXIT: "its break with the alliance",
 }, context="chronicle")  # fmt: skip
-"""What alarms a state's neighbours."""
+"""The deeds that other states answer."""
 ALIENATED = translatable({
     history.OWN_TURN: "{who} has turned away from {whom}", history.LEADERS_DECLINE: "{whom} has grown weak",
 }, context="chronicle")  # fmt: skip

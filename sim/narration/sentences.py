@@ -149,7 +149,7 @@ def place_words(context: EventContext) -> str:
 
 
 def alarm_words(context: EventContext) -> str:
-    """Say what has alarmed a state's neighbours, or return "" if the row has no known cause or victim."""
+    """Name the deed that a state answers, or return "" if the row has no known cause or victim."""
     cause, victim = ALARMS.get(int(context.row.detail)), int(context.row.subject)
     return (
         translate(cause, context.language, victim=context.state(victim))

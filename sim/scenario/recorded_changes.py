@@ -14,7 +14,7 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import risk_of
 
 WORD = re.compile(r"[\w-]+")
-DEEDS = (opcodes.CRISIS, opcodes.LEADER, opcodes.LEADER_EXIT, opcodes.LEAVE, opcodes.MERGE)
+DEEDS = (opcodes.CRISIS, opcodes.LEADER, opcodes.LEADER_EXIT, opcodes.LEAVE, opcodes.FREEZE, opcodes.MERGE)
 
 
 def _effects(steps: list[Instruction], line: int) -> Iterator[Instruction]:
@@ -41,13 +41,16 @@ def changes_of(setting: Setting, names: Names) -> dict[str, RecordedChangeEntry]
     return changes
 
 
+def _is_deed(step: Instruction) -> bool:
+    is_lasting = opcodes.SHIFT <= step.op <= opcodes.SET and (step.y > 0.0 or step.c == opcodes.ORIENTATION)
+    return is_lasting or step.op in DEEDS
+
+
 def deeds_of(setting: Setting, names: Names) -> list[str]:
     """Return the events to which others would react if they were an author's change. A card states its own consequences."""
     steps = [Instruction(*row) for row in setting.instructions.tolist()]
     lines = zip(names.events, setting.script["effects"].tolist(), strict=False)
-    return [
-        name for name, line in lines if not name.startswith(PREFIX) and any(step.op in DEEDS for step in _effects(steps, line))
-    ]
+    return [name for name, line in lines if not name.startswith(PREFIX) and any(map(_is_deed, _effects(steps, line)))]
 
 
 def sequels_of(scenario: Scenario) -> dict[str, str]:

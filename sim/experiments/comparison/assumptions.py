@@ -64,6 +64,9 @@ LINKS = (
     Link(("small_risings_from",), (history.RISING,), off=(0.999,)),
     Link(("rebels_to_rule",), (history.RISING,)),
     Link(("character_force",), ATTACKS),
+    Link(("character_turn",), kinds=(kinds.E_CHARACTER,)),
+    Link(("character_tie", "seat_review_rate"), kinds=(kinds.E_CHARACTER,), off=(0.0, 0.0)),
+    Link(("character_vote", "character_appeal"), kinds=(kinds.E_CHARACTER,), off=(0.0, 0.0)),
     Link(("imposed_rising",), (history.RISING,)),
     Link(("alarm_affinity",), kinds=(kinds.E_ALARMED,)),
     Link(("exit_resentment",), kinds=(kinds.E_EXIT_RESENTED,)),
@@ -76,6 +79,7 @@ WITHOUT_SUBJECT = (
     kinds.E_ALIENATED,
     kinds.E_ALARMED,
     kinds.E_EXIT_RESENTED,
+    kinds.E_CHARACTER,
 )
 """The kinds whose rows do not say whether they were scripted."""
 

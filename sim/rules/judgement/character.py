@@ -3,6 +3,7 @@
 from sim.rules.compiler import always_inlined, rule
 from sim.rules.judgement.terms import is_troops
 from sim.rules.vocab import history, kinds
+from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import ProposalRow, SettingRows, WorldRows
 
 
@@ -26,11 +27,24 @@ def character_term(world: WorldRows, setting: SettingRows, proposal: ProposalRow
 
 @rule
 def is_under_review(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
-    """Return whether a new government's character inclines it to freeze or to resume its membership, and it has not moved yet."""
+    """Return whether a new government's character inclines it to freeze, resume or seek a membership, and it has yet to move."""
     seat, since = world.seats[organisation, state], world.states[state].leader_since
     loyalty = loyalty_to(world, organisation, state)
     if loyalty == 0.0 or seat.moved_on > since or world.now[0].day - since >= setting.parameters[0].occasion_days:
         return False
     if loyalty < 0.0:
         return move == kinds.FREEZE and seat.status == kinds.MEMBER
+    if move == kinds.APPLY:
+        return seat.status == kinds.OUTSIDE or seat.status == kinds.LEFT or seat.status == kinds.SUSPENDED
     return move == kinds.UNFREEZE and seat.status == kinds.FROZEN
+
+
+@rule
+def rival_grouping(world: WorldRows, organisation: int, state: int) -> int:
+    """Return an alliance or bloc that a state belongs to and the leading power of `organisation` does not, or -1."""
+    leading = world.organisations[organisation].leading
+    for other in range(world.organisations.shape[0]):
+        is_military = world.organisations[other].kind in (kinds.ALLIANCE, kinds.BLOC)
+        if is_military and is_member(world, other, state) and not is_member(world, other, leading):
+            return other
+    return -1

@@ -1,7 +1,7 @@
 """Whether a state stays, leaves, freezes its membership, returns or joins. Dependence retains members; grievance repels them."""
 
 from sim.rules.compiler import always_inlined, entry, rule
-from sim.rules.judgement.character import is_under_review, loyalty_to
+from sim.rules.judgement.character import is_under_review, loyalty_to, rival_grouping
 from sim.rules.judgement.terms import is_war, outside_fear
 from sim.rules.vocab import deals, kinds, questions
 from sim.rules.vocab.arithmetic import clamp, exp, hazard_probability, log, logistic
@@ -14,6 +14,7 @@ from sim.rules.world.pools import open_decision
 from sim.rules.world.promises import pull_to_stay
 from sim.rules.world.queries import is_member, is_open_for_signature
 from sim.rules.world.rng import L_MEMBERSHIP, L_RENEWAL, derive_key, partial_key, random_uniform, uniform_for_key
+from sim.rules.world.row_types import SettingRows, WorldRows
 
 MONTH = 1.0 / 12.0
 WEAKEST_TIE, STRONGEST_TIE = -2.0, 12.0
@@ -150,6 +151,7 @@ def may_apply(world, setting, organisation, state):
     if world.states[state].great_power == 1 and world.organisations[organisation].kind == kinds.ALLIANCE:
         return False
     is_friendly = world.pairs[state, leading].affinity >= setting.parameters[0].applicant_affinity
+    is_friendly = is_friendly or is_under_review(world, setting, organisation, state, kinds.APPLY)
     return is_friendly and is_open_for_signature(world, organisation)
 
 
@@ -160,6 +162,8 @@ def apply_rate(world, setting, organisation, state):
     if not may_apply(world, setting, organisation, state):
         return 0.0
     strongest = clamp(tie(world, setting, organisation, state) - p.apply_threshold, FAINTEST_WISH, STRONGEST_WISH)
+    if is_under_review(world, setting, organisation, state, kinds.APPLY):
+        return p.seat_review_rate * logistic(strongest)
     return p.apply_rate * exp(p.apply_slope * strongest)
 
 
@@ -271,6 +275,19 @@ def is_content(world, setting, organisation, state):
 
 
 @rule
+def must_leave_first(world: WorldRows, setting: SettingRows, organisation: int, state: int, key: int) -> bool:
+    """Return whether a new loyalist government still belongs to a rival grouping. It gives notice there as it would apply."""
+    rival = (
+        rival_grouping(world, organisation, state) if is_under_review(world, setting, organisation, state, kinds.APPLY) else -1
+    )
+    if rival >= 0 and world.seats[rival, state].status != kinds.LEAVING:
+        probability = hazard_probability(apply_rate(world, setting, organisation, state), MONTH)
+        if uniform_for_key(key, world.states[state].number, world.organisations[organisation].number) < probability:
+            move_by(world, rival, state, kinds.GIVE_NOTICE, probability)
+    return rival >= 0
+
+
+@rule
 def consider_membership(world, setting, organisation, state, asking, applying):
     """Sample a state's monthly membership moves and record the first that occurs as a decision for `sim.rules.charter` to apply.
 
@@ -278,7 +295,7 @@ def consider_membership(world, setting, organisation, state, asking, applying):
     """
     status = world.seats[organisation, state].status
     if status == kinds.OUTSIDE or status == kinds.LEFT or status == kinds.SUSPENDED:
-        if may_apply(world, setting, organisation, state):
+        if may_apply(world, setting, organisation, state) and not must_leave_first(world, setting, organisation, state, applying):
             consider_move(
                 world,
                 setting,
@@ -286,7 +303,7 @@ def consider_membership(world, setting, organisation, state, asking, applying):
                 state,
                 move=kinds.APPLY,
                 years=MONTH,
-                highest=world.now[0].highest_application,
+                highest=1.0 if loyalty_to(world, organisation, state) > 0.0 else world.now[0].highest_application,
                 key=applying,
             )
     elif is_content(world, setting, organisation, state):

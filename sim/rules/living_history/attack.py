@@ -54,6 +54,17 @@ def means_for(world: WorldRows, setting: SettingRows, event: int) -> float:
     return left * left
 
 
+@always_inlined
+@rule
+def hardness_towards(world: WorldRows, attacker: int, target: int) -> float:
+    """Return the hardness of a government's character. A loyalist hardly turns on the leader of the alliance that it wants."""
+    character = world.governments[attacker].character
+    if character == history.NO_CHARACTER:
+        return 0.0
+    is_leader = target == world.organisations[world.now[0].focus].leading
+    return history.HARDNESS[character] - (history.DEFERENCE * max(0.0, history.LOYALTY[character]) if is_leader else 0.0)
+
+
 @rule
 def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int) -> None:
     """Write what an attack depends on into `world.situation`, except the target's allies (`assess_allies`)."""
@@ -75,7 +86,7 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     else:  # a scripted scenario keeps no feuds, and its meters assume those of a first day
         situation.heat, situation.peace_years = 0.0, 0.0 if dispute >= 0 else float(history.PEACE_BEFORE)
     situation.democracy = min(world.states[attacker].democracy, world.states[target].democracy)
-    situation.hardness = history.HARDNESS[world.governments[attacker].character]
+    situation.hardness = hardness_towards(world, attacker, target)
     situation.defeat = world.states[attacker].defeat
     situation.own_conflict = 1.0 if has_conflict(world, attacker) else 0.0
     has_fallen = float(today - world.governments[target].last_fall) < 2.0 * DAYS_IN_YEAR

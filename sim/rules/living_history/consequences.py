@@ -2,7 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.dynamics.escalation import is_attack
-from sim.rules.living_history.neighbours import alarm_neighbours, cool_without_turning, resent_exit
+from sim.rules.living_history.neighbours import alarm_neighbours, cool_without_turning, notice_turns, resent_exit
 from sim.rules.living_history.new_governments import note_leader, note_scripted_change
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
@@ -131,7 +131,7 @@ def log_alienation(world: WorldRows, setting: SettingRows, state: int, organisat
 @rule
 def note_events(world: WorldRows, setting: SettingRows) -> None:
     """Apply the consequences of the chronicle's new rows."""
-    now = world.now[0]
+    now, has_added = world.now[0], False
     while now.history_heard < now.chronicle_written:
         row = world.chronicle[now.history_heard % world.chronicle.shape[0]]
         now.history_heard += 1
@@ -153,5 +153,9 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
         elif row.kind == kinds.E_NOTICE or row.kind == kinds.E_NOT_RENEWED or row.kind == kinds.E_SUSPENDED:
             log_alienation(world, setting, row.who, row.organisation)
             resent_exit(world, setting, row.who, row.organisation)
-        elif row.kind == kinds.E_LEFT:
+        elif row.kind == kinds.E_LEFT or row.kind == kinds.E_FROZE:
             resent_exit(world, setting, row.who, row.organisation)
+        elif (row.kind == kinds.E_HAPPENED or row.kind == kinds.E_CHOSEN) and row.subject >= 0:
+            has_added = has_added or setting.recorded[row.subject].is_added == 1
+    if has_added and setting.history[0].mode == history.LIVING:
+        notice_turns(world, setting)

@@ -1,17 +1,20 @@
 """How other states answer a war, a conquest or a defection that the record lacks."""
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.living_history.course import note_recorded_shift
-from sim.rules.living_history.new_governments import answer_defection
+from sim.rules.living_history.course import note_recorded_shift, review_course
+from sim.rules.living_history.sanctions import answer_turn, consider_ban, rival_of
 from sim.rules.vocab import history, kinds
-from sim.rules.world.alignment import is_patron, lean
+from sim.rules.world.alignment import is_patron, lean, resentment
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.lasting import shift_affinity_for_good
-from sim.rules.world.queries import governs_no_land, is_in_alliance, strength
+from sim.rules.world.military.belligerents import at_war_with
+from sim.rules.world.queries import allied, governs_no_land, is_in_alliance, strength
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 CONQUEST = 2.0
 """How many wars' worth of alarm an annexation or an imposed government causes. An assumption."""
+SETTLED_AFFINITY = 0.8
+"""Beyond this affinity, either way, no deed changes a mind: a close friend excuses it, and an enemy expects it. An assumption."""
 
 
 @rule
@@ -27,8 +30,13 @@ def cool_without_turning(world: WorldRows, setting: SettingRows, state: int, oth
 
 @rule
 def is_exposed(world: WorldRows, setting: SettingRows, state: int, actor: int, victim: int) -> bool:
-    """Return whether a state could be next: it borders on the actor or its victim, and is the weaker and no great power."""
+    """Return whether a state could be next: it borders on the actor or its victim, and is the weaker and no great power.
+
+    The actor's closest friends and worst enemies do not count.
+    """
     if state in (actor, victim) or world.states[state].present == 0 or world.states[state].great_power == 1:
+        return False
+    if abs(world.pairs[state, actor].affinity) > SETTLED_AFFINITY:
         return False
     is_near = setting.roads[actor, state].neighbours == 1 or setting.roads[victim, state].neighbours == 1
     return is_near and strength(world, state) < strength(world, actor) and not governs_no_land(world, setting, state)
@@ -37,7 +45,10 @@ def is_exposed(world: WorldRows, setting: SettingRows, state: int, actor: int, v
 @rarely_called
 @rule
 def alarm_neighbours(world: WorldRows, setting: SettingRows, actor: int, victim: int, cause: int) -> None:
-    """Let the exposed states draw back from one that has attacked or subdued another. `cause` is one of `history.ALARMS`."""
+    """Let the exposed states draw back from one that has attacked or subdued another. `cause` is one of `history.ALARMS`.
+
+    A patron's conquest also draws a ban from its rival.
+    """
     loss = setting.parameters[0].alarm_affinity * (1.0 if cause == history.OF_WAR else CONQUEST)
     if loss == 0.0 or setting.history[0].mode != history.LIVING:
         return
@@ -45,12 +56,26 @@ def alarm_neighbours(world: WorldRows, setting: SettingRows, actor: int, victim:
         if is_exposed(world, setting, state, actor, victim):
             cool_without_turning(world, setting, state, actor, loss)
             log_event(world, kinds.E_ALARMED, who=state, whom=actor, subject=victim, detail=cause, value=-loss)
+    if cause != history.OF_WAR and is_patron(setting, actor) and not allied(world, actor, rival_of(setting, actor)):
+        consider_ban(world, setting, rival_of(setting, actor), actor, resented=1.0, cause=cause, about=victim)
+
+
+@rarely_called
+@rule
+def notice_turns(world: WorldRows, setting: SettingRows) -> None:
+    """Review each state's course on the day of an author's event, and not only at the new year. A patron answers a turn."""
+    for state in range(world.states.shape[0]):
+        if world.states[state].present == 1:
+            was_on_course = world.governments[state].on_course == 1
+            review_course(world, setting, state)
+            if was_on_course and world.governments[state].on_course == 0:
+                answer_turn(world, setting, state)
 
 
 @rarely_called
 @rule
 def resent_exit(world: WorldRows, setting: SettingRows, state: int, organisation: int) -> None:
-    """Let a patron answer a state that has left its alliance today, by an author's event or under a government with a character.
+    """Let a patron answer a state that has left or frozen its seat today, by an author's event or by its character.
 
     Other exits are the model's own account of the record. Call this at the end of the day, when it is known whether the patron
     has left too.
@@ -62,8 +87,9 @@ def resent_exit(world: WorldRows, setting: SettingRows, state: int, organisation
         return
     is_answered = government.defected_from == world.states[max(0, patron)].number
     if is_patron(setting, patron) and not is_patron(setting, state) and not is_answered:
-        if is_in_alliance(world, organisation, patron):
+        if is_in_alliance(world, organisation, patron) and not at_war_with(world, patron, state):  # its victim is no defector
             government.defected_from = world.states[patron].number
             shift_affinity_for_good(world, setting, state, patron, -loss)
             log_event(world, kinds.E_EXIT_RESENTED, who=patron, whom=state, organisation=organisation, value=-loss)
-            answer_defection(world, setting, patron, state)
+            resented = resentment(world, setting, patron)  # as much as a full turn
+            consider_ban(world, setting, patron, state, resented=resented, cause=history.OF_EXIT, about=patron)

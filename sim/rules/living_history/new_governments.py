@@ -6,21 +6,21 @@ from sim.rules.living_history.character import end_character
 from sim.rules.living_history.course import follows_record, hold_democracy, leave_course, review_course
 from sim.rules.living_history.falls import end_government
 from sim.rules.living_history.governments import establishment
+from sim.rules.living_history.sanctions import answer_turn
 from sim.rules.living_history.successions import schedule_election
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import clamp, share
 from sim.rules.vocab.calendar import year_of
-from sim.rules.world.alignment import estrangement, is_patron, lean, turn_from
+from sim.rules.world.alignment import is_patron, lean, turn_from
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.lasting import shift_affinity_for_good
 from sim.rules.world.memberships import set_status
-from sim.rules.world.pools import open_decision
 from sim.rules.world.queries import in_force, is_member
 from sim.rules.world.rng import L_LEADER, derive_key, normal, random_uniform
 from sim.rules.world.row_types import ChronicleRow, SettingRows, WorldRows
 from sim.rules.world.succession import count_fall, has_installed
 
-REGIME, ORIENTATION, SANCTION = 1, 2, 4
+REGIME, ORIENTATION = 1, 2
 """RNG steps."""
 NOTICEABLE_TURN = 0.1
 """The smallest change of orientation that the chronicle reports."""
@@ -134,22 +134,6 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
         government.usual_lean += lean(world, setting, state) - before
 
 
-@rule
-def answer_defection(world: WorldRows, setting: SettingRows, patron: int, state: int) -> None:
-    """Let a patron ban trade with a new government that has turned from it. Force is weighed with all other attacks."""
-    now, resented = world.now[0], estrangement(world, setting, patron, state)
-    if resented == 0.0 or world.states[patron].played == 1 or world.states[patron].present == 0:
-        return
-    u = random_uniform(now.seed, L_LEADER, derive_key(world.states[state].number, year_of(now.day), 0), SANCTION, 0)
-    if u < setting.parameters[0].estrangement_sanctions * resented:
-        legal = 1 << kinds.TRADE_BAN
-        question = open_decision(world, patron, kind=kinds.PRESS, subject=0, organisation=-1, deadline=now.day + 1, legal=legal)
-        if question >= 0:
-            decision = world.decisions[question]
-            decision.whom, decision.option, decision.value = state, kinds.TRADE_BAN, resented
-            decision.chosen_by = kinds.BY_JUDGEMENT
-
-
 @rarely_called
 @rule
 def break_with_allies(world: WorldRows, setting: SettingRows, state: int, backer: int) -> None:
@@ -195,5 +179,4 @@ def note_leader(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
         return
     if row.detail == kinds.NO_EXIT and government.regime_set_on == world.now[0].day:
         hold_democracy(world, state, coefficients.USUAL_DEMOCRACY[government.regime])
-    answer_defection(world, setting, setting.history[0].first_patron, state)
-    answer_defection(world, setting, setting.history[0].second_patron, state)
+    answer_turn(world, setting, state)

@@ -38,7 +38,7 @@ def change_seat(world, setting, step, event):
         return
     if is_member(world, organisation, state):
         change_membership(world, step)
-        if step.op == LEAVE and event >= 0 and setting.recorded[event].is_added == 1:
+        if step.op in (LEAVE, FREEZE) and event >= 0 and setting.recorded[event].is_added == 1:
             world.governments[state].taken_out_on = world.now[0].day
     elif step.op == SIGN:
         set_status(world, organisation, state, kinds.SIGNATORY, kinds.E_SIGNED)

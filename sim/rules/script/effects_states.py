@@ -14,6 +14,7 @@ from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.disputes import leave_dispute
 from sim.rules.world.garrisons import own_army, pass_garrisons
 from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.succession import has_installed
 from sim.rules.world.transfers import peacetime_army, resize
 
 
@@ -34,7 +35,8 @@ def change_state(world: WorldRows, setting: SettingRows, line: int, event: int) 
         if step.op == MERGE:
             add_share(world, step.b, step.a, 1.0)
         log_event(world, kinds.E_MERGED if step.op == MERGE else kinds.E_DISSOLVED, who=step.a, whom=step.b)
-        if step.op == MERGE and event >= 0 and setting.recorded[event].is_added == 1:
+        is_added = step.op == MERGE and event >= 0 and setting.recorded[event].is_added == 1
+        if is_added and not has_installed(world, step.b, step.a):  # that conquest has been answered
             alarm_neighbours(world, setting, step.b, step.a, history.OF_ANNEXATION)
         end_state(world, step.a, step.b, step.c == 1)
 

@@ -5,6 +5,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.bases import set_base
 from sim.rules.world.chronicle import log_event
+from sim.rules.world.disputes import dispute_between
 from sim.rules.world.memberships import awaits_a_date, review_leader, set_status
 from sim.rules.world.pools import close_decision
 from sim.rules.world.queries import belongs, is_member
@@ -22,7 +23,8 @@ def pass_memberships(world: WorldRows, state: int, heir: int) -> None:
         seat = world.seats[organisation, state]
         is_allowed = is_free or (heir >= 0 and world.organisations[organisation].kind != kinds.ALLIANCE)
         if is_allowed and belongs(world, organisation, state) and not belongs(world, organisation, heir):
-            take_seat(world, organisation, state, heir)
+            if not is_unwelcome(world, organisation, heir):
+                take_seat(world, organisation, state, heir)
         successor = heir if heir >= 0 and belongs(world, organisation, heir) else -1
         if successor >= 0 and belongs(world, organisation, state):
             inherited = world.seats[organisation, successor]
@@ -33,6 +35,17 @@ def pass_memberships(world: WorldRows, state: int, heir: int) -> None:
         seat.status, seat.since, seat.leaves_on = kinds.ENDED, world.now[0].day, NEVER
         seat.dues_share, seat.vetoes, seat.sits_in = 0.0, 0, 0
         pass_offices(world, organisation, state, successor)
+
+
+@rule
+def is_unwelcome(world: WorldRows, organisation: int, heir: int) -> bool:
+    """Return True for an heir that has a dispute with most members of an organisation, other than an arbiter."""
+    members, opponents = 0, 0
+    for member in range(world.states.shape[0]):
+        if is_member(world, organisation, member):
+            members += 1
+            opponents += dispute_between(world, heir, member) >= 0
+    return 2 * opponents > members and world.organisations[organisation].kind != kinds.ARBITER
 
 
 @rule

@@ -924,7 +924,12 @@ E_ALARMED = event(  # `subject` is the victim
 )
 E_EXIT_RESENTED = event(
     "exit resented", "diplomacy",
-    "{who} resents the exit of {whom|a member} from {organisation|its alliance}, and their relations cool",
+    "{who} resents the break of {whom|a member} with {organisation|its alliance}, and their relations cool",
+)
+E_TRADE_BANNED = event(  # `subject` is the victim, or the rival patron
+    "trade banned", "diplomacy",
+    "{who} bans trade with {whom|another state}[ over {alarm}]",
+    detail="alarm",
 )
 E_CHARACTER = event(
     "character stated", "offices",

@@ -20,8 +20,10 @@ ATTACK_MOTIVES = (
     "estrangement", "character",
 )  # fmt: skip
 """The named terms whose sum is the log-odds of an attack."""
-HABIT, REACH, RANK, ENMITY, STAKES, PROSPECTS, FEUD, PEACE, RESTRAINT, SPILLOVER, OPENING, DETERRENCE, ESTRANGEMENT = range(13)
-CHARACTER = 13
+(
+    HABIT, REACH, RANK, ENMITY, STAKES, PROSPECTS, FEUD, PEACE, RESTRAINT, SPILLOVER, OPENING, DETERRENCE, ESTRANGEMENT,
+    CHARACTER,
+) = range(14)  # fmt: skip
 
 HOME_CAUSES = (
     "none", "regime", "half_democracy", "poverty", "recession", "conflict", "precedent", "discontent", "disorder", "imposition",
@@ -29,8 +31,10 @@ HOME_CAUSES = (
 """What raises the chance of an uprising, a rising or a coup most: the type of regime, its being half democratic, low income,
 falling income, an armed conflict, earlier such events, lost legitimacy, lost stability, or a government that another state has
 imposed."""
-NO_CAUSE, OF_REGIME, OF_HALF_DEMOCRACY, OF_POVERTY, OF_RECESSION, OF_CONFLICT, OF_PRECEDENT, OF_DISCONTENT, OF_DISORDER = range(9)
-OF_IMPOSITION = 9
+(
+    NO_CAUSE, OF_REGIME, OF_HALF_DEMOCRACY, OF_POVERTY, OF_RECESSION, OF_CONFLICT, OF_PRECEDENT, OF_DISCONTENT, OF_DISORDER,
+    OF_IMPOSITION,
+) = range(10)  # fmt: skip
 
 COURSE_CHANGES = ("none", "regime", "fall", "no_fall", "turn", "patron", "character")
 """Why a state leaves its recorded course: it has another kind of regime, its government falls, one that fell in the record does
@@ -48,10 +52,15 @@ HAWKISH_PATRON = -1.0
 """The turn of a hawk that rules a patron."""
 LOYALTY = (0.0, -0.5, 1.0, -1.0, 0.0)
 """Each character's wish for the organisation in focus."""
+DEFERENCE = 3.0
+"""The hardness that a unit of loyalty takes from a government where its target leads that organisation. An assumption."""
+FORGIVEN = 0.5
+"""The share of a new grievance with that organisation which a loyalist does not feel. An assumption."""
 
-ALARMS = ("none", "war", "annexation", "imposition")
-"""What alarms a state's neighbours: it begins a war, absorbs another state, or imposes a government on one."""
-NO_ALARM, OF_WAR, OF_ANNEXATION, OF_CONQUEST = range(4)
+ALARMS = ("none", "war", "annexation", "imposition", "turn", "exit")
+"""The deeds that others answer: a state begins a war, absorbs another, imposes a government on one, turns to the rival patron, or
+leaves a patron's alliance."""
+NO_ALARM, OF_WAR, OF_ANNEXATION, OF_CONQUEST, OF_TURN, OF_EXIT = range(6)
 
 SETTLEMENT_REASONS = ("none", "government", "defeat", "mediation")
 """Why a dispute ends: one side has a new government, a war has decided it, or a clash was ended by mediation."""

@@ -1,7 +1,7 @@
 """Update memberships, opinion and relations. All status changes go through here, so that each is logged and dated."""
 
 from sim.rules.compiler import rule
-from sim.rules.vocab import kinds
+from sim.rules.vocab import history, kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.queries import in_force, is_member
@@ -65,7 +65,12 @@ def set_status(world, organisation, state, status, event):
 
 @rule
 def raise_grievance(world, organisation, state, amount):
-    """Add `amount`, which may be negative, to a member's grievance against an organisation, clamped to 0..1."""
+    """Add `amount`, which may be negative, to a member's grievance against an organisation, clamped to 0..1.
+
+    A loyalist government takes less offence.
+    """
+    if amount > 0.0 and organisation == world.now[0].focus:
+        amount *= 1.0 - history.FORGIVEN * max(0.0, history.LOYALTY[world.governments[state].character])
     seat = world.seats[organisation, state]
     seat.grievance = min(1.0, max(0.0, seat.grievance + amount))
 

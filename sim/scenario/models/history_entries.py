@@ -102,7 +102,7 @@ class ReferenceEntry(Strict):
     )
     script: list[Identifier] | None = Field(
         None,
-        description="its own events that open a crisis, change a leader, or take a state out of an organisation or the world",
+        description="its own events that open a crisis, change a leader, shift for good, end or freeze a seat, or merge a state",
     )
     events: dict[Identifier, Share] = Field(default_factory=dict, description="the chance of each conditioned event's risk")
     balances: dict[Identifier, BalanceEntry] = Field(

@@ -1,5 +1,6 @@
 """Each character moves a government's decisions in its own direction, in each world. A new name alone moves nothing."""
 
+from datetime import date
 from functools import cache
 from itertools import product
 
@@ -116,6 +117,7 @@ def later():
         {"set": {"grievance_with": ["ARM", "CSTO"], "to": 0.9}},
     )
     events = {(state, word): ("2021-12-20", leader(state, word)) for state, word in product(("BLR", "KGZ"), (None, *WORDS))}
+    events |= {("GEO", word): ("2006-03-02", leader("GEO", word)) for word in (None, "loyalist")}
     events |= {("ARM", word): ("2016-03-02", leader("ARM", word)) for word in (None, "loyalist")}
     events |= {
         how: ("2017-03-02", leader("ARM", **({"how": how} if how else {}))) for how in (None, "died", "ousted", "voted_out")
@@ -129,6 +131,20 @@ def test_a_loyalist_ends_a_freeze():
         return np.mean([(rows["kind"] == kinds.E_UNFROZE).any() for rows in chronicles])
 
     assert resumes("loyalist") > 0.6 and resumes(None) < 0.3
+
+
+def test_a_loyalist_outside_applies_and_does_not_attack_the_leading_power():
+    def shares(word):
+        runs = [later().run([("GEO", word)], seed, "2009-01-01") for seed in SEEDS]
+        georgia, war = later().names.state("GEO"), later().names.event("georgia_war_2008")
+        applies = [
+            ((rows["kind"] == kinds.E_APPLIED) & (rows["who"] == georgia) & (rows["day"] > date(2006, 3, 1).toordinal())).any()
+            for _, rows in runs
+        ]
+        return np.mean(applies), np.mean([run.space.world.events["fired"][war] > 0 for run, _ in runs])
+
+    (applies, attacks), (usually_applies, usually_attacks) = shares("loyalist"), shares(None)
+    assert applies > usually_applies and attacks < 0.25 < 0.75 < usually_attacks
 
 
 @pytest.mark.parametrize(("how", "is_kept"), [(None, True), ("died", True), ("ousted", False), ("voted_out", False)])

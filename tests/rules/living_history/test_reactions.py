@@ -34,6 +34,9 @@ def variants():
             "war": ("2016-03-02", {"war": {"from": "KAZ", "on": "KGZ", "intensity": 0.8}}),
             "conquest": ("2022-03-10", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "government_fallen"}}),
             "exit": ("2016-03-02", *leave("CSTO", "KAZ")),
+            "freeze": ("2016-03-02", {"freeze": {"organisation": "CSTO", "state": "KAZ"}}),
+            "turn": ("2016-03-02", {"shift": {"orientation": "BLR", "by": 1}}),
+            "georgia": ("2021-03-02", {"merge": {"state": "GEO", "into": "RUS", "drop_later": True}}),
             "dissolution": ("1995-01-02", *leave("NATO", "TUR", "DEU", "FRA", "GBR", "USA")),
             "coup": ("2022-01-05", {"leader": {"state": "KAZ", "how": "deposed"}}),
             "new leader": ("2022-01-05", {"leader": {"state": "KAZ"}}),
@@ -93,12 +96,38 @@ def test_an_imposed_government_faces_resistance_that_fades():
 
 
 def test_a_patron_resents_an_exit_and_the_defector_does_not_ask_its_union():
-    (before, _), (after, rows) = (variants().run(keys, 2, "2016-03-04") for keys in ([], ["exit"]))
+    (before, _), (after, rows) = (variants().run(keys, 2, "2016-03-04", estrangement_sanctions=0) for keys in ([], ["exit"]))
     assert affinity(before, "KAZ", "RUS") - affinity(after, "KAZ", "RUS") == pytest.approx(0.3, abs=0.02)
     assert lines_of(rows[rows["kind"] == kinds.E_EXIT_RESENTED], "") == [
-        "Russia resents the exit of Kazakhstan from the CSTO, and their relations cool"
+        "Russia resents the break of Kazakhstan with the CSTO, and their relations cool"
     ]
     assert call(appeal_organisation, after.space.world, variants().names.state("KAZ")) == -1
+
+
+@pytest.mark.parametrize(
+    ("key", "until", "ban"),
+    [
+        ("exit", "2016-03-05", "Russia bans trade with Kazakhstan over its break with the alliance"),
+        ("freeze", "2016-03-05", "Russia bans trade with Kazakhstan over its break with the alliance"),
+        ("turn", "2016-03-05", "Russia bans trade with Belarus over its turn to the United States"),
+        ("annexation", "2019-12-11", "The United States bans trade with Russia over its absorption of Belarus"),
+    ],
+)
+def test_a_patron_bans_trade_at_once_and_says_why(key, until, ban):
+    lines = []
+    for seed in SEEDS[:6]:
+        rows = variants().run([key], seed, until)[1]
+        bans, applied = rows[rows["kind"] == kinds.E_TRADE_BANNED], rows[rows["kind"] == kinds.E_PRESSURE]
+        assert {(one["who"], one["whom"], one["day"] + 1) for one in bans} <= set(applied[["who", "whom", "day"]].tolist())
+        lines += lines_of(bans, "")
+    assert set(lines) == {ban}
+
+
+def test_neither_a_close_friend_nor_an_enemy_draws_back_and_no_seat_passes_to_an_opponent():
+    rows = variants().run(["georgia"], 2, "2021-03-04")[1]
+    alarmed = {variants().names.states[state] for state in rows["who"][rows["kind"] == kinds.E_ALARMED]}
+    assert "KAZ" in alarmed and not alarmed & {"BLR", "UKR"}
+    assert variants().names.organisation("GUAM") not in rows["organisation"][rows["kind"] == kinds.E_SEAT_INHERITED]
 
 
 def test_nobody_resents_a_dissolution():

@@ -104,6 +104,7 @@ GOOD = {
     "10 + (1 if year < 2000 else 2 + year if year < 2001 and true else 3) == 2012": True,
     "(1 if year < 2000 else 2) == 1": False,
     "on_course(CEL) and recorded_leader(CEL)": True,
+    "hardness(CEL) == 0 and turn(CEL) == 0 and loyalty(CEL) == 0": True,
     "threat_meter(CEL) > threat_meter(ARD) and home_meter(CEL) < home_meter(ARD) and trust_meter(FEN) == 0": True,
     "crises(CEL) > 0 and crises(ARD) == 0": True,
     "pressure(BOR, ARD) == 0 and threat(CEL, FEN) == 0 and not recognised(ARD, CEL)": True,

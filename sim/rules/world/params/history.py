@@ -41,7 +41,7 @@ HISTORY_ASSUMPTIONS: tuple[Parameter, ...] = (
     assumed("character_force", 1.0, 0.0, 2.0, "logit",
            "what a unit of a character's hardness adds to the use of force, and to a vote for troops", UNSUPPORTED),
     assumed("character_turn", 0.5, 0.0, 1.0, "index", "affinity with a patron per unit of a character's turn", UNSUPPORTED),
-    assumed("character_tie", 4.5, 0.0, 8.0, "logit", "attachment to the alliance per unit of a character's loyalty", UNSUPPORTED),
+    assumed("character_tie", 3.0, 0.0, 8.0, "logit", "attachment to the alliance per unit of a character's loyalty", UNSUPPORTED),
     assumed("character_vote", 1.6, 0.0, 4.0, "logit", "support for another member per unit of a character's loyalty",
            "judgement: as much as a unit of affinity"),
     assumed("character_appeal", 1.5, 0.0, 3.0, "logit", "readiness to appeal per unit of a character's loyalty", UNSUPPORTED),

@@ -52,7 +52,7 @@ GOVERNMENTS = Table(
         integer(
             "appeals_ended_on", "0..", "last day on which a fall that the record lacks ended its appeals; 0 for never", "day"
         ),
-        integer("taken_out_on", "0..", "last day on which an added event took it out of an organisation; 0 for never", "day"),
+        integer("taken_out_on", "0..", "last day on which an added event ended or froze a seat of it; 0 for never", "day"),
         identity("defected_from", "`number` of the patron that has resented its exit; 0 for none"),
     ),
 )
@@ -103,7 +103,7 @@ SITUATION = Table(
         real("defeat", "index", UNIT, "how much a lost war still weighs on the attacker"),
         real("turmoil", "", UNIT, "whether the target has one, or its government fell within two years"),
         real("estrangement", "index", UNIT, "how much the attacker, if it is a patron, resents the target's turn to its rival"),
-        real("hardness", "index", "-1..1", "the hardness of the attacker's character"),
+        real("hardness", "index", "-3..1", "the hardness of the attacker's character towards this target"),
         real("allies_share", "share", UNIT, "the share of the target's allies in the strength of all involved"),
         real("belief", "probability", UNIT, "the attacker's belief that those allies would send troops"),
     ),
