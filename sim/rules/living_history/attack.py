@@ -57,12 +57,12 @@ def means_for(world: WorldRows, setting: SettingRows, event: int) -> float:
 @always_inlined
 @rule
 def hardness_towards(world: WorldRows, attacker: int, target: int) -> float:
-    """Return the hardness of a government's character. A loyalist hardly turns on the leader of the alliance that it wants."""
-    character = world.governments[attacker].character
-    if character == history.NO_CHARACTER:
-        return 0.0
-    is_leader = target == world.organisations[world.now[0].focus].leading
-    return history.HARDNESS[character] - (history.DEFERENCE * max(0.0, history.LOYALTY[character]) if is_leader else 0.0)
+    """Return the hardness of a government's character. A loyalist and the leader of the alliance hardly turn on each other."""
+    leading, hardness = world.organisations[world.now[0].focus].leading, history.HARDNESS[world.governments[attacker].character]
+    if leading != attacker and leading != target:
+        return hardness
+    follower = world.governments[target if leading == attacker else attacker]
+    return hardness - history.DEFERENCE * max(0.0, history.LOYALTY[follower.character])
 
 
 @rule

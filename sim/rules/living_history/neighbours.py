@@ -6,6 +6,7 @@ from sim.rules.living_history.sanctions import answer_turn, consider_ban, rival_
 from sim.rules.vocab import history, kinds
 from sim.rules.world.alignment import is_patron, lean, resentment
 from sim.rules.world.chronicle import log_event
+from sim.rules.world.disputes import dispute_between
 from sim.rules.world.lasting import shift_affinity_for_good
 from sim.rules.world.military.belligerents import at_war_with
 from sim.rules.world.queries import allied, governs_no_land, is_in_alliance, strength
@@ -32,11 +33,11 @@ def cool_without_turning(world: WorldRows, setting: SettingRows, state: int, oth
 def is_exposed(world: WorldRows, setting: SettingRows, state: int, actor: int, victim: int) -> bool:
     """Return whether a state could be next: it borders on the actor or its victim, and is the weaker and no great power.
 
-    The actor's closest friends and worst enemies do not count.
+    The actor's closest friends and worst enemies do not count, nor does a state that has a dispute with the victim.
     """
     if state in (actor, victim) or world.states[state].present == 0 or world.states[state].great_power == 1:
         return False
-    if abs(world.pairs[state, actor].affinity) > SETTLED_AFFINITY:
+    if abs(world.pairs[state, actor].affinity) > SETTLED_AFFINITY or dispute_between(world, state, victim) >= 0:
         return False
     is_near = setting.roads[actor, state].neighbours == 1 or setting.roads[victim, state].neighbours == 1
     return is_near and strength(world, state) < strength(world, actor) and not governs_no_land(world, setting, state)

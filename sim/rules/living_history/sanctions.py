@@ -48,8 +48,9 @@ def consider_ban(
 
 @rule
 def answer_turn(world: WorldRows, setting: SettingRows, state: int) -> None:
-    """Let the patron from which a state has turned consider a ban."""
+    """Let the patron from which a state has turned consider a ban, unless its government is turning back."""
     for side in range(2):
         patron = setting.history[0].first_patron if side == 0 else setting.history[0].second_patron
-        resented = estrangement(world, setting, patron, state)
+        is_returning = world.governments[state].turn * (-1.0 if side == 0 else 1.0) > 0.0
+        resented = 0.0 if is_returning else estrangement(world, setting, patron, state)
         consider_ban(world, setting, patron, state, resented=resented, cause=history.OF_TURN, about=rival_of(setting, patron))

@@ -53,7 +53,7 @@ HAWKISH_PATRON = -1.0
 LOYALTY = (0.0, -0.5, 1.0, -1.0, 0.0)
 """Each character's wish for the organisation in focus."""
 DEFERENCE = 3.0
-"""The hardness that a unit of loyalty takes from a government where its target leads that organisation. An assumption."""
+"""The hardness that a unit of loyalty takes from a government and from that organisation's leader, mutually. An assumption."""
 FORGIVEN = 0.5
 """The share of a new grievance with that organisation which a loyalist does not feel. An assumption."""
 

@@ -118,6 +118,7 @@ def later():
     )
     events = {(state, word): ("2021-12-20", leader(state, word)) for state, word in product(("BLR", "KGZ"), (None, *WORDS))}
     events |= {("GEO", word): ("2006-03-02", leader("GEO", word)) for word in (None, "loyalist")}
+    events |= {("UKR", word): ("2019-05-19", leader("UKR", word)) for word in (None, "loyalist")}
     events |= {("ARM", word): ("2016-03-02", leader("ARM", word)) for word in (None, "loyalist")}
     events |= {
         how: ("2017-03-02", leader("ARM", **({"how": how} if how else {}))) for how in (None, "died", "ousted", "voted_out")
@@ -145,6 +146,17 @@ def test_a_loyalist_outside_applies_and_does_not_attack_the_leading_power():
 
     (applies, attacks), (usually_applies, usually_attacks) = shares("loyalist"), shares(None)
     assert applies > usually_applies and attacks < 0.25 < 0.75 < usually_attacks
+
+
+def test_the_leading_power_spares_a_loyalist():
+    def shares(word):
+        runs = [later().run([("UKR", word)], seed, "2022-03-01") for seed in SEEDS]
+        ukraine, war = later().names.state("UKR"), later().names.event("ukraine_2022")
+        bans = [((rows["kind"] == kinds.E_TRADE_BANNED) & (rows["whom"] == ukraine)).any() for _, rows in runs]
+        return np.mean(bans), np.mean([run.space.world.events["fired"][war] > 0 for run, _ in runs])
+
+    (bans, invasions), (_, usual_invasions) = shares("loyalist"), shares(None)
+    assert bans < 0.2 and invasions < 0.5 < usual_invasions
 
 
 @pytest.mark.parametrize(("how", "is_kept"), [(None, True), ("died", True), ("ousted", False), ("voted_out", False)])

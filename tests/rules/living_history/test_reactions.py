@@ -60,7 +60,7 @@ def lines_of(rows, words):
     ("key", "until", "alarmed", "actor", "loss", "cause"),
     [
         ("annexation", "2019-12-10", "KAZ", "RUS", 0.2, "its absorption of Belarus"),
-        ("war", "2016-03-04", "TJK", "KAZ", 0.1, "its attack on Kyrgyzstan"),
+        ("war", "2016-03-04", "TKM", "KAZ", 0.1, "its attack on Kyrgyzstan"),
         ("conquest", "2022-03-12", "MDA", "RUS", 0.2, "the government that it has imposed on Ukraine"),
     ],
 )
@@ -121,6 +121,11 @@ def test_a_patron_bans_trade_at_once_and_says_why(key, until, ban):
         assert {(one["who"], one["whom"], one["day"] + 1) for one in bans} <= set(applied[["who", "whom", "day"]].tolist())
         lines += lines_of(bans, "")
     assert set(lines) == {ban}
+
+
+def test_an_opponent_of_the_victim_is_not_alarmed():
+    rows = variants().run(["war"], 2, "2016-03-04")[1]
+    assert variants().names.state("TJK") not in rows["who"][rows["kind"] == kinds.E_ALARMED]
 
 
 def test_neither_a_close_friend_nor_an_enemy_draws_back_and_no_seat_passes_to_an_opponent():
