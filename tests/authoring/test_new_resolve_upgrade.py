@@ -182,7 +182,7 @@ def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
     assert load(tmp_path).scenario.organisations["PACT"].charter.votes["use_of_force"].quorum == 0.66
 
 
-@pytest.mark.parametrize("text", ["format: 8\nid: a\n", "format: one\nid: a\n", "- a\n", "a: [\n"])
+@pytest.mark.parametrize("text", ["format: 9\nid: a\n", "format: one\nid: a\n", "- a\n", "a: [\n"])
 def test_what_cannot_be_upgraded_is_told_and_left_alone(text, tmp_path, capsys):
     path = tmp_path / "world.yaml"
     path.write_text(text, encoding="utf-8")

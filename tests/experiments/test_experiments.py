@@ -13,7 +13,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "experiments" / "batch"))
 
-from batch_world import MINIMAL, command, perform, start_of
+from experiments.batch.batch_world import MINIMAL, command, perform, start_of
 
 from sim.experiments.batch.errors import Interrupted
 from sim.experiments.comparison.differences import DerivedOutcomes

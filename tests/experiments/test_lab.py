@@ -9,7 +9,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "experiments" / "batch"))
 
-from batch_world import MINIMAL, perform, start_of
+from experiments.batch.batch_world import MINIMAL, perform, start_of
 
 from sim import lab
 

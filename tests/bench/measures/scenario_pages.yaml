@@ -96,12 +96,12 @@ preserved-ussr:
   endings:
     war-of-the-garrisons: Union and Russian troops have fought
     russia-divided: Tatarstan has left Russia
-    late-divorce: The Union has ended, and the alliance has four members or more
+    late-divorce: The Union has ended, and the alliance has four active members or more
     separate-ways: The Union has ended otherwise
     marshals: Officers govern the Union
     greater-russia: The two presidencies are merged
     renewed-federation: At least six republics, a Union tax, one army and an elected president
-    russias-six: The alliance has exactly the source's six members
+    russias-six: The alliance has exactly the source's six members, four or more of them active
     common-market: At least five republics, one bank and national armies
     permanent-negotiation: Any other Union
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import polars as pl
 import pytest
-from answer_checks import page_text, screen
+from experiments.batch.answers.answer_checks import page_text, screen
 from scipy.stats import binomtest
 
 from sim import lab
@@ -70,7 +70,7 @@ def test_no_parent_is_run_unasked_and_the_results_are_the_same(capsys):
 
 
 def test_a_parent_that_fails_costs_no_results(capsys, monkeypatch):
-    monkeypatch.setattr(parents, "build_at_start", lambda *_, **__: 1 / 0)
+    monkeypatch.setattr(parents, "parent_start", lambda *_, **__: 1 / 0)
     assert main(["batch", write(events={"x": LEAVES}), "--runs", "4", "--out", "out"]) == 0
     printed = capsys.readouterr()
     assert "tutorial could not be run: division by zero" in " ".join(printed.err.split())

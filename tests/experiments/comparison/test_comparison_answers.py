@@ -6,7 +6,7 @@ from pathlib import Path
 
 import polars as pl
 import pytest
-from answer_checks import assert_share, page_text, screen
+from experiments.batch.answers.answer_checks import assert_share, page_text, screen
 
 from sim.experiments.batch.council.crisis_totals import HELP
 from sim.experiments.comparison.answer import comparison_answers, summaries_of

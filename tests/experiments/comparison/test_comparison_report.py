@@ -12,7 +12,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "experiments" / "batch"))
 
-from batch_world import MINIMAL
+from experiments.batch.batch_world import MINIMAL
 
 from sim import lab
 from sim.cli.app import run_command_line

@@ -12,7 +12,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "experiments" / "batch"))
 
-from batch_world import MINIMAL, perform, start_of
+from experiments.batch.batch_world import MINIMAL, perform, start_of
 
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.words import times
