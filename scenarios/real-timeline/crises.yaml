@@ -907,7 +907,7 @@ events:
     at: 2022-02-17
     if: >-
       (crisis_open(donbas_2014) or outcome(donbas_2014) == "frozen_line" or outcome(donbas_2014) == "territory_lost") and
-      affinity(RUS, UKR) < 0.2 and disputed(RUS, UKR)
+      affinity(RUS, UKR) < 0.2 and disputed(RUS, UKR) and hardness(RUS) > -0.5 and loyalty(UKR) < 0.5
     crisis:
       kind: border_clash
       target: UKR

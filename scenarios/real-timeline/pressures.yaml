@@ -628,7 +628,7 @@ events:
     at: 2022-02-10
     if: >-
       affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and hardness(RUS) > -0.5 and turn(RUS) < 0.5
-      and on_course(BLR) and active_military(RUS) > active_military(UKR) and not at_war(BLR, RUS)
+      and on_course(BLR) and active_military(RUS) > active_military(UKR) and not at_war(BLR, RUS) and loyalty(UKR) < 0.5
     do:
       - base: {base: belarus-staging, state: open}
     source: "decisions.yaml ukraine_2022: Belarus let Russian forces use its land"

@@ -12,7 +12,8 @@ from sim.narration.rulings import article_of, headline, reasons
 from sim.narration.sentences import sentence
 from sim.rules.compiler import call
 from sim.rules.engine.run import Ruling, Run
-from sim.rules.judgement.membership import judge_invitation, judge_renewal, tie
+from sim.rules.judgement.attachment import tie
+from sim.rules.judgement.membership import judge_invitation, judge_renewal
 from sim.rules.vocab import kinds, questions
 from sim.rules.vocab.number_format import percent
 from sim.scenario.start import Start

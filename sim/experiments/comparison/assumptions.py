@@ -69,7 +69,7 @@ LINKS = (
     Link(("character_vote", "character_appeal"), kinds=(kinds.E_CHARACTER,), off=(0.0, 0.0)),
     Link(("imposed_rising",), (history.RISING,)),
     Link(("alarm_affinity",), kinds=(kinds.E_ALARMED,)),
-    Link(("exit_resentment",), kinds=(kinds.E_EXIT_RESENTED,)),
+    Link(("exit_resentment",), kinds=(kinds.E_EXIT_RESENTED, kinds.E_COURTED)),
 )
 KINDS = sorted({kind for link in LINKS for kind in link.kinds})
 WITHOUT_SUBJECT = (
@@ -79,6 +79,7 @@ WITHOUT_SUBJECT = (
     kinds.E_ALIENATED,
     kinds.E_ALARMED,
     kinds.E_EXIT_RESENTED,
+    kinds.E_COURTED,
     kinds.E_CHARACTER,
 )
 """The kinds whose rows do not say whether they were scripted."""

@@ -7,10 +7,10 @@ pivotal, a rent. Promises are discounted by the reputation of the state that mak
 from sim.rules.bargaining.wants import MODERATE, want
 from sim.rules.charter.charter_12_decisions import note_bars
 from sim.rules.compiler import rule
+from sim.rules.judgement.attachment import tie
 from sim.rules.judgement.contribution import chance_at, contribution_utility
 from sim.rules.judgement.headcount import chance_of_adoption
 from sim.rules.judgement.interests import clause_interest
-from sim.rules.judgement.membership import tie
 from sim.rules.judgement.motives import abstention_band
 from sim.rules.judgement.terms import can_block
 from sim.rules.judgement.vote import leader_leaning, leaning_of, weigh

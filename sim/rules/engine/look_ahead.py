@@ -7,7 +7,8 @@ ordinary orders, and the real day is simulated. So the order log alone still det
 
 from sim.rules.compiler import entry, rule
 from sim.rules.engine.day import OF_NOBODY, next_due_day, simulate_until
-from sim.rules.judgement.membership import may_apply, rate_of_move, tie
+from sim.rules.judgement.attachment import tie
+from sim.rules.judgement.membership import may_apply, rate_of_move
 from sim.rules.vocab import kinds, questions
 from sim.rules.vocab.arithmetic import hazard_probability
 from sim.rules.vocab.calendar import is_new_year

@@ -1,6 +1,6 @@
 """What a government's stated character adds to its decisions in the alliance. Without one, every term is 0."""
 
-from sim.rules.compiler import always_inlined, rule
+from sim.rules.compiler import always_inlined, rarely_called, rule
 from sim.rules.judgement.terms import is_troops
 from sim.rules.vocab import history, kinds
 from sim.rules.world.queries import is_member
@@ -25,9 +25,18 @@ def character_term(world: WorldRows, setting: SettingRows, proposal: ProposalRow
     return (p.character_vote * loyalty_to(world, proposal.organisation, voter) + p.character_force * hardness) * served
 
 
+@always_inlined
 @rule
 def is_under_review(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
     """Return whether a new government's character inclines it to freeze, resume or seek a membership, and it has yet to move."""
+    has_character = world.governments[state].character != history.NO_CHARACTER
+    return has_character and is_inclined(world, setting, organisation, state, move)
+
+
+@rarely_called
+@rule
+def is_inclined(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
+    """Return `is_under_review` for a government that has a character. Few have one, so this stays out of the monthly loop."""
     seat, since = world.seats[organisation, state], world.states[state].leader_since
     loyalty = loyalty_to(world, organisation, state)
     if loyalty == 0.0 or seat.moved_on > since or world.now[0].day - since >= setting.parameters[0].occasion_days:

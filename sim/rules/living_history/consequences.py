@@ -2,7 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.dynamics.escalation import is_attack
-from sim.rules.living_history.neighbours import alarm_neighbours, cool_without_turning, notice_turns, resent_exit
+from sim.rules.living_history.neighbours import alarm_neighbours, notice_turns, resent_exit, shift_without_turning
 from sim.rules.living_history.new_governments import note_leader, note_scripted_change
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
@@ -29,7 +29,7 @@ def estrange_by_war(world: WorldRows, setting: SettingRows, attacker: int, targe
     """Lower two states' affinity for good, after a war that their series does not contain. A moved war is not `is_new`."""
     friendship = max(0.0, world.pairs[target, attacker].affinity)  # friends have further to fall
     loss = setting.parameters[0].war_lasting_affinity * intensity * (1.0 + friendship)
-    cool_without_turning(world, setting, target, attacker, loss)
+    shift_without_turning(world, setting, target, attacker, -loss)
     if is_new and turn_from(world, setting, target, attacker) > 0.0:  # the patron has answered this turn
         world.governments[target].usual_lean = lean(world, setting, target)
 

@@ -16,15 +16,17 @@ CONQUEST = 2.0
 """How many wars' worth of alarm an annexation or an imposed government causes. An assumption."""
 SETTLED_AFFINITY = 0.8
 """Beyond this affinity, either way, no deed changes a mind: a close friend excuses it, and an enemy expects it. An assumption."""
+WELCOME = 0.5
+"""What a defector gains with its new patron, as a share of what an exit costs it with the old one. An assumption."""
 
 
 @rule
-def cool_without_turning(world: WorldRows, setting: SettingRows, state: int, other: int, loss: float) -> None:
-    """Lower two states' affinity for good. That is no defection, or each war would be the cause of the next."""
+def shift_without_turning(world: WorldRows, setting: SettingRows, state: int, other: int, amount: float) -> None:
+    """Shift two states' affinity for good. That is no defection, or each war would be the cause of the next."""
     before, before_other = lean(world, setting, state), lean(world, setting, other)
-    shift_affinity_for_good(world, setting, other, state, -loss)
-    note_recorded_shift(world, setting, state, other, -loss)
-    note_recorded_shift(world, setting, other, state, -loss)
+    shift_affinity_for_good(world, setting, other, state, amount)
+    note_recorded_shift(world, setting, state, other, amount)
+    note_recorded_shift(world, setting, other, state, amount)
     world.governments[state].usual_lean += lean(world, setting, state) - before
     world.governments[other].usual_lean += lean(world, setting, other) - before_other
 
@@ -48,29 +50,53 @@ def is_exposed(world: WorldRows, setting: SettingRows, state: int, actor: int, v
 def alarm_neighbours(world: WorldRows, setting: SettingRows, actor: int, victim: int, cause: int) -> None:
     """Let the exposed states draw back from one that has attacked or subdued another. `cause` is one of `history.ALARMS`.
 
-    A patron's conquest also draws a ban from its rival.
+    A patron that is no ally of the actor also bans trade: surely after a conquest, and perhaps after its rival's war.
     """
     loss = setting.parameters[0].alarm_affinity * (1.0 if cause == history.OF_WAR else CONQUEST)
     if loss == 0.0 or setting.history[0].mode != history.LIVING:
         return
     for state in range(world.states.shape[0]):
         if is_exposed(world, setting, state, actor, victim):
-            cool_without_turning(world, setting, state, actor, loss)
+            shift_without_turning(world, setting, state, actor, -loss)
             log_event(world, kinds.E_ALARMED, who=state, whom=actor, subject=victim, detail=cause, value=-loss)
-    if cause != history.OF_WAR and is_patron(setting, actor) and not allied(world, actor, rival_of(setting, actor)):
-        consider_ban(world, setting, rival_of(setting, actor), actor, resented=1.0, cause=cause, about=victim)
+    if cause == history.OF_WAR and not is_patron(setting, actor):
+        return
+    for side in range(2):
+        patron = setting.history[0].first_patron if side == 0 else setting.history[0].second_patron
+        if patron >= 0 and patron not in (actor, victim) and not allied(world, actor, patron):
+            resented = 1.0 / CONQUEST if cause == history.OF_WAR else 1.0
+            consider_ban(world, setting, patron, actor, resented=resented, cause=cause, about=victim)
+
+
+@rarely_called
+@rule
+def welcome(world: WorldRows, setting: SettingRows, patron: int, state: int) -> None:
+    """Let a computer patron draw closer to a state that has left its rival, once. An enemy or a close friend does not."""
+    gain, government = WELCOME * setting.parameters[0].exit_resentment, world.governments[state]
+    if patron < 0 or gain == 0.0 or world.states[patron].present == 0 or world.states[patron].played == 1:
+        return
+    is_settled = abs(world.pairs[patron, state].affinity) > SETTLED_AFFINITY or at_war_with(world, patron, state)
+    is_rivalry = not allied(world, patron, rival_of(setting, patron))
+    if is_rivalry and not is_settled and government.courted_by != world.states[patron].number:
+        government.courted_by = world.states[patron].number
+        shift_without_turning(world, setting, state, patron, gain)
+        log_event(world, kinds.E_COURTED, who=patron, whom=state, value=gain)
 
 
 @rarely_called
 @rule
 def notice_turns(world: WorldRows, setting: SettingRows) -> None:
-    """Review each state's course on the day of an author's event, and not only at the new year. A patron answers a turn."""
+    """Review each state's course on the day of an author's event, and not only at the new year. Both patrons answer a turn."""
     for state in range(world.states.shape[0]):
         if world.states[state].present == 1:
             was_on_course = world.governments[state].on_course == 1
             review_course(world, setting, state)
             if was_on_course and world.governments[state].on_course == 0:
                 answer_turn(world, setting, state)
+            government, patrons = world.governments[state], setting.history[0]
+            has_turned = abs(government.turn) > setting.parameters[0].course_tolerance and not is_patron(setting, state)
+            if has_turned and world.now[0].day in (government.left_course_on, world.states[state].leader_since):
+                welcome(world, setting, patrons.second_patron if government.turn > 0.0 else patrons.first_patron, state)
 
 
 @rarely_called
@@ -94,3 +120,4 @@ def resent_exit(world: WorldRows, setting: SettingRows, state: int, organisation
             log_event(world, kinds.E_EXIT_RESENTED, who=patron, whom=state, organisation=organisation, value=-loss)
             resented = resentment(world, setting, patron)  # as much as a full turn
             consider_ban(world, setting, patron, state, resented=resented, cause=history.OF_EXIT, about=patron)
+            welcome(world, setting, rival_of(setting, patron), state)

@@ -1,4 +1,4 @@
-"""The trade bans with which a patron answers a defection, or its rival's conquest. Force is weighed with all other attacks."""
+"""The trade bans with which a patron answers a defection, a conquest or a war. Force is weighed with all other attacks."""
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import history, kinds

@@ -1,7 +1,7 @@
 """Effects on a state's membership in an organisation."""
 
 from sim.rules.compiler import rule
-from sim.rules.judgement.membership import tie
+from sim.rules.judgement.attachment import tie
 from sim.rules.script.opcodes import (
     AD_HOC,
     ASK_SIGNATURE,

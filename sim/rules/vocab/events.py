@@ -931,6 +931,10 @@ E_TRADE_BANNED = event(  # `subject` is the victim, or the rival patron
     "{who} bans trade with {whom|another state}[ over {alarm}]",
     detail="alarm",
 )
+E_COURTED = event(
+    "new course welcomed", "diplomacy",
+    "{who} {who:sg=welcomes|pl=welcome} the new course of {whom|another state}, and their relations warm",
+)
 E_CHARACTER = event(
     "character stated", "offices",
     "the new government of {who} is {detail|like the old one}",

@@ -981,6 +981,7 @@ class GovernmentRow:
     appeals_ended_on: int
     taken_out_on: int
     defected_from: int
+    courted_by: int
 
 
 class FeudRow:

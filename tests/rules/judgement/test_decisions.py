@@ -6,7 +6,7 @@ from rules.dynamics.scenes import log_vote
 from rules.judgement.test_terms import council
 
 from sim.rules.compiler import call
-from sim.rules.judgement import appeal, consent, contribution, escalation, membership, request
+from sim.rules.judgement import appeal, attachment, consent, contribution, escalation, membership, request
 from sim.rules.vocab import kinds
 from sim.rules.world.pools import open_deployment
 
@@ -178,10 +178,10 @@ def test_sign_of_a_motive_to_escalate(table, field, where, sign):
 def test_what_holds_a_member_in_and_what_drives_it_out(table, field, where, sign):
     small = small_world()
     getattr(small.world, table)[field][where] = 0.1
-    low = call(membership.tie, small.world, small.setting, 0, FRIEND)
+    low = call(attachment.tie, small.world, small.setting, 0, FRIEND)
     leaving = call(membership.exit_rate, small.world, small.setting, 0, FRIEND)
     getattr(small.world, table)[field][where] = 0.9
-    assert (call(membership.tie, small.world, small.setting, 0, FRIEND) - low) * sign > 0
+    assert (call(attachment.tie, small.world, small.setting, 0, FRIEND) - low) * sign > 0
     assert (call(membership.exit_rate, small.world, small.setting, 0, FRIEND) - leaving) * sign < 0
 
 
@@ -189,18 +189,18 @@ def test_a_base_binds_where_it_is_welcome_only():
     for affinity, binds in ((0.6, True), (-0.3, False)):
         small = small_world()
         small.world.pairs["affinity"][FRIEND, LEADER] = affinity
-        without = call(membership.tie, small.world, small.setting, 0, FRIEND)
+        without = call(attachment.tie, small.world, small.setting, 0, FRIEND)
         base = small.world.bases[0]
         base.host, base.holder, base.status = FRIEND, LEADER, 1
-        assert (call(membership.tie, small.world, small.setting, 0, FRIEND) > without) == binds
+        assert (call(attachment.tie, small.world, small.setting, 0, FRIEND) > without) == binds
 
 
 def test_a_leading_power_that_stands_by_a_member_makes_up_for_its_enemy_within():
     small = small_world()
     small.world.pairs["threat"][FRIEND, SMALL] = 0.8
-    feared = call(membership.enemy_within, small.world, small.setting, 0, FRIEND)
+    feared = call(attachment.enemy_within, small.world, small.setting, 0, FRIEND)
     small.world.pairs["affinity"][LEADER, SMALL] = -0.2
-    assert call(membership.enemy_within, small.world, small.setting, 0, FRIEND) < feared
+    assert call(attachment.enemy_within, small.world, small.setting, 0, FRIEND) < feared
 
 
 def test_the_leading_power_renews_its_own_alliance():

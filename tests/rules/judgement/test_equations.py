@@ -10,7 +10,7 @@ import pytest
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.rules.compiler import call
 from sim.rules.engine.run import Run
-from sim.rules.judgement import appeal, contribution, membership, war_terms
+from sim.rules.judgement import appeal, attachment, contribution, membership, war_terms
 from sim.rules.judgement.character import is_under_review
 from sim.rules.vocab import history, kinds, law, theatre
 from sim.rules.world.alignment import decline, turn_from
@@ -179,12 +179,12 @@ def test_the_equations_of_the_manual_give_the_rates_of_freezing_and_leaving():
                 "logistic": lambda logits: 1 / (1 + math.exp(-logits)),
                 "affinity_for_leader": pair["affinity"],
                 "grievance_with_leader": pair["grievance"],
-                "has_base": is_welcome and call(membership.has_base, world, state, leader),
+                "has_base": is_welcome and call(attachment.has_base, world, state, leader),
                 "outside_patron": world.states["outside_patron"][state],
-                "standing": call(membership.standing, world, setting, state, leader),
+                "standing": call(attachment.standing, world, setting, state, leader),
                 "turn": call(turn_from, world, setting, state, leader),
                 "decline": call(decline, world, setting, leader),
-                "enemy_within": call(membership.enemy_within, world, setting, group, state),
+                "enemy_within": call(attachment.enemy_within, world, setting, group, state),
                 "interest": seat["attachment"],
                 "promises": 0,
             }

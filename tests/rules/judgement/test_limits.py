@@ -9,7 +9,7 @@ from rules.judgement.test_decisions import deployed
 from rules.judgement.test_terms import TERM_NAMES, council, weighed
 
 from sim.rules.compiler import call
-from sim.rules.judgement import appeal, consent, contribution, escalation, membership, vote
+from sim.rules.judgement import appeal, attachment, consent, contribution, escalation, membership, vote
 from sim.rules.vocab import kinds
 
 LARGEST_UTILITY = 60.0
@@ -70,8 +70,8 @@ def test_staying_and_leaving_stay_within_their_limits(seed):
     world, setting = small.world, small.setting
     leaves, applies = call(membership.highest_exit_rate, setting), call(membership.highest_apply_rate, setting)
     for state in range(len(NAMES)):
-        assert abs(call(membership.tie, world, setting, 0, state)) < LARGEST_UTILITY
-        assert 0.0 <= call(membership.standing, world, setting, state, LEADER) <= 1.0
+        assert abs(call(attachment.tie, world, setting, 0, state)) < LARGEST_UTILITY
+        assert 0.0 <= call(attachment.standing, world, setting, state, LEADER) <= 1.0
         assert 0.0 < call(membership.exit_rate, world, setting, 0, state) <= leaves
         assert 0.0 <= call(membership.apply_rate, world, setting, 0, state) <= applies
         option, probability = call(membership.judge_renewal, world, setting, 0, state, 9)

@@ -9,7 +9,7 @@ import pytest
 from rules.living_history.variants import Variants
 
 from sim.rules.compiler import call
-from sim.rules.judgement.membership import tie
+from sim.rules.judgement.attachment import tie
 from sim.rules.living_history.attack import assess, attack_chance
 from sim.rules.living_history.settlements import reason_to_settle
 from sim.rules.vocab import history, kinds

@@ -18,7 +18,7 @@ from sim.scenario.load import load
 pytestmark = pytest.mark.extended
 
 SEEDS = range(1, 13)
-REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED)
+REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_COURTED)
 
 
 def leave(organisation, *states):
@@ -32,6 +32,8 @@ def variants():
         {
             "annexation": ("2019-12-08", {"merge": {"state": "BLR", "into": "RUS", "drop_later": True}}),
             "war": ("2016-03-02", {"war": {"from": "KAZ", "on": "KGZ", "intensity": 0.8}}),
+            "invasion": ("2011-03-02", {"war": {"from": "RUS", "on": "AZE", "intensity": 0.8}}),
+            "small annexation": ("2016-03-02", {"merge": {"state": "TJK", "into": "UZB", "drop_later": True}}),
             "conquest": ("2022-03-10", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "government_fallen"}}),
             "exit": ("2016-03-02", *leave("CSTO", "KAZ")),
             "freeze": ("2016-03-02", {"freeze": {"organisation": "CSTO", "state": "KAZ"}}),
@@ -111,6 +113,7 @@ def test_a_patron_resents_an_exit_and_the_defector_does_not_ask_its_union():
         ("freeze", "2016-03-05", "Russia bans trade with Kazakhstan over its break with the alliance"),
         ("turn", "2016-03-05", "Russia bans trade with Belarus over its turn to the United States"),
         ("annexation", "2019-12-11", "The United States bans trade with Russia over its absorption of Belarus"),
+        ("invasion", "2011-03-05", "The United States bans trade with Russia over its attack on Azerbaijan"),
     ],
 )
 def test_a_patron_bans_trade_at_once_and_says_why(key, until, ban):
@@ -121,6 +124,22 @@ def test_a_patron_bans_trade_at_once_and_says_why(key, until, ban):
         assert {(one["who"], one["whom"], one["day"] + 1) for one in bans} <= set(applied[["who", "whom", "day"]].tolist())
         lines += lines_of(bans, "")
     assert set(lines) == {ban}
+
+
+def test_both_patrons_answer_a_small_state_s_annexation_but_not_its_war():
+    def banners(key):
+        rows = np.concatenate([variants().run([key], seed, "2016-03-05")[1] for seed in SEEDS[:6]])
+        return {variants().names.states[state] for state in rows["who"][rows["kind"] == kinds.E_TRADE_BANNED]}
+
+    assert banners("small annexation") == {"RUS", "USA"} and not banners("war")
+
+
+@pytest.mark.parametrize(("key", "state"), [("exit", "KAZ"), ("turn", "BLR")])
+def test_the_rival_patron_welcomes_a_defector_once(key, state):
+    (placebo, _), (run, rows) = (variants().run([key], 2, "2016-03-04", exit_resentment=loss) for loss in (0.0, 0.3))
+    assert affinity(run, state, "USA") - affinity(placebo, state, "USA") == pytest.approx(0.15, abs=0.02)
+    (line,) = lines_of(rows[rows["kind"] == kinds.E_COURTED], "")
+    assert line.startswith("The United States welcomes the new course of")
 
 
 def test_an_opponent_of_the_victim_is_not_alarmed():
@@ -170,7 +189,7 @@ def test_no_world_answers_its_own_script(world):
     assert not start.setting.recorded["is_added"].any()
     for seed in SEEDS:
         rows = Run(start, seed).finish()[0]
-        assert not (rows["kind"] == kinds.E_EXIT_RESENTED).any()
+        assert not np.isin(rows["kind"], (kinds.E_EXIT_RESENTED, kinds.E_COURTED)).any()
         generated = rows[(rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0)]
         alarms = rows[(rows["kind"] == kinds.E_ALARMED) & (rows["detail"] != history.OF_CONQUEST)]
         assert set(alarms["day"]) <= set(generated["day"])

@@ -54,6 +54,7 @@ GOVERNMENTS = Table(
         ),
         integer("taken_out_on", "0..", "last day on which an added event ended or froze a seat of it; 0 for never", "day"),
         identity("defected_from", "`number` of the patron that has resented its exit; 0 for none"),
+        identity("courted_by", "`number` of the patron that has last welcomed its new course; 0 for none"),
     ),
 )
 
