@@ -125,6 +125,8 @@ def refer_government_crises(world):
 def unrequested_action_reason(world, crisis):
     """Return the reason (`kinds.CONCERNS`) why an official acts without a request."""
     record = world.crises[crisis]
+    if not is_member(world, record.organisation, record.target):
+        return kinds.MANY_DIE if record.peak >= GRAVE else kinds.NO_CONCERN
     if record.aggressor >= 0 and is_member(world, record.organisation, record.aggressor):
         return kinds.QUARREL_AT_TABLE
     is_armed_attack = record.kind == kinds.AGGRESSION or record.kind == kinds.BORDER_CLASH

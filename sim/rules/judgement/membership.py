@@ -97,6 +97,7 @@ def apply_rate(world, setting, organisation, state):
     return p.apply_rate * exp(p.apply_slope * strongest)
 
 
+@always_inlined
 @rule
 def is_open_to(world, setting, organisation, state, move):
     """Return True if a move fits a state's current status. Aggrieved members freeze or give notice; others request suspension."""

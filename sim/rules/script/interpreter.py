@@ -55,13 +55,7 @@ def value(world, setting, first):
             if (register.value == 0.0) == (step.op == opcodes.SKIP_IF_FALSE):
                 line += step.a
         elif step.op == opcodes.NUMBER:
-            following = setting.instructions[line]
-            if following.c < step.c and is_binary(following.op):  # most constants are compared or multiplied at once
-                left = world.scratch[following.c]
-                left.value = combined(following.op, left.value, step.x)
-                line += 1
-            else:
-                register.value = step.x
+            register.value = step.x
         elif step.op == opcodes.NEGATE:
             register.value = -register.value
         elif step.op < opcodes.FIRST_QUANTITY:
@@ -74,14 +68,6 @@ def value(world, setting, first):
     return result
 
 
-@always_inlined
-@rule
-def is_binary(op: int) -> bool:
-    """Return whether an op-code combines two registers by arithmetic or a comparison."""
-    return opcodes.ADD <= op <= opcodes.AT_LEAST and op != opcodes.NEGATE
-
-
-@always_inlined
 @rule
 def combined(op, left, right):
     """Apply an arithmetic, comparison or `not` op-code to two register values."""

@@ -142,6 +142,13 @@ def test_the_rival_patron_welcomes_a_defector_once(key, state):
     assert line.startswith("The United States welcomes the new course of")
 
 
+def test_a_member_s_war_on_an_outsider_is_no_conflict_between_members():
+    siberia = Variants("siberia", {"war": ("2011-11-14", {"war": {"from": "NIC", "on": "CRI", "intensity": 0.8}})})
+    rows = np.concatenate([siberia.run(["war"], seed, "2011-12-14")[1] for seed in SEEDS])
+    statements = rows[(rows["kind"] == kinds.E_SPOKE) & (rows["who"] == siberia.names.state("CRI"))]
+    assert len(statements) and not np.isin(statements["value"], (kinds.QUARREL_AT_TABLE, kinds.MEMBER_ATTACKED)).any()
+
+
 def test_an_opponent_of_the_victim_is_not_alarmed():
     rows = variants().run(["war"], 2, "2016-03-04")[1]
     assert variants().names.state("TJK") not in rows["who"][rows["kind"] == kinds.E_ALARMED]
