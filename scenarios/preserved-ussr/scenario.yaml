@@ -61,6 +61,7 @@ include:
   - union.yaml
   - facts.yaml
   - threads.yaml
+  - questions.yaml
   - leaders.yaml
   - founding.yaml
   - treaty.yaml

@@ -13,6 +13,7 @@ summary: >-
 include:
   - facts.yaml
   - threads.yaml
+  - questions.yaml
   - states.yaml
   - towns.yaml
   - pairs.yaml

@@ -23,6 +23,7 @@ credit: >-
 include:
   - facts.yaml
   - threads.yaml
+  - questions.yaml
   - states.yaml
   - fronts.yaml
   - pairs.yaml

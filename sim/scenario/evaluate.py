@@ -86,7 +86,7 @@ def read_out(start: Start, world: World) -> Readings:
                 taken.measures[str(reading.path[1])] = math.nan
         elif reading.is_ending:
             taken = taken._replace(ending=str(reading.path[1])) if number and taken.ending is None else taken
-        else:
+        elif not reading.is_question:
             taken.objectives.setdefault(str(reading.path[1]), {})[str(reading.path[3])] = number
     return taken
 

@@ -36,6 +36,7 @@ from sim.scenario.merging.reference_owner import mark_free_history, settle_refer
 from sim.scenario.merging.removals import blamed_on_removals
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import Reader, read_without_vanished
+from sim.scenario.merging.questions import drop_unanswerable_questions
 from sim.scenario.merging.what_if import expand_what_if
 from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text
@@ -281,6 +282,7 @@ def _examined(
     faults += [*written.warnings[of_files:], *drop_retired_parameters(written)]
     faults += find_misread_values(written, [written] if overrides else [])
     faults += expand_what_if(written, [layer.written for layer in layers])
+    drop_unanswerable_questions(written, [layer.written for layer in layers])
     if not written.is_saved:
         derive_crisis_defaults(written)
     mark_free_history(written)

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-from sim.experiments.batch.measures import COLUMN, ENDING
+from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
 from sim.experiments.batch.statistics import STATISTICS
 from sim.rules.vocab.history import ATTACK_MOTIVES
 from sim.rules.world.params.retired import ONCE_SAMPLED
@@ -192,6 +192,8 @@ def column(table: str, name: str, measures: Mapping[str, Column] | None = None) 
         return TABLES[table][name]
     if name.startswith(COLUMN):
         return (measures or {}).get(name) or Column("", "a measure defined in the scenario's `measures` section")
+    if name.startswith(QUESTION):
+        return (measures or {}).get(name) or Column("share", "1 if the statement of one of the `questions` is true, and else 0")
     if name == ENDING:
         return Column("", "the first of the scenario's `endings` that holds on the last day; empty if none does")
     if name.startswith(f"{ENDING}_"):

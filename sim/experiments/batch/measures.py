@@ -1,11 +1,12 @@
-"""A scenario's own measures and named endings in a batch: one column of `runs.parquet` and one summary row each.
+"""A scenario's own measures, named endings and questions in a batch: one column of `runs.parquet` and one summary row each.
 
 The run computes the values (`sim.rules.script.readings`). This module adds names, units and the aggregation: a proportion of runs
 for a condition, otherwise a mean.
 """
 
-from collections.abc import Sequence
-from typing import NamedTuple
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple
 
 import numpy as np
 import polars as pl
@@ -15,6 +16,7 @@ from sim.experiments.batch.worker import RunResults
 from sim.rules.vocab import kinds
 from sim.rules.vocab.readings import AT_DAY, AT_END, FIRST, NOT_YET
 from sim.scenario.bytecode.expressions import is_condition
+from sim.scenario.merging.questions import words_in
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.readings import readings_of
@@ -24,6 +26,8 @@ COLUMN = "measure_"
 """Prefix of the measure columns in `runs.parquet`."""
 ENDING = "ending"
 """The column that names each run's ending. `ending_ID` is true for the runs with the ending `ID`."""
+QUESTION = "question_"
+"""Prefix of the columns of a world's questions."""
 
 
 class MeasureSpec(NamedTuple):
@@ -42,11 +46,19 @@ class MeasureSpec(NamedTuple):
     """The condition under which it has a value, as the scenario writes it."""
     given_place: int | None = None
     """The index of that condition among the readings."""
+    is_question: bool = False
+    notes: Mapping[str, object] | None = None
+    """Further keys of its summary row: what an ending means, or what a question is about."""
+
+    @property
+    def section(self) -> str:
+        """The key of the summary under which it is listed."""
+        return "endings" if self.is_ending else "questions" if self.is_question else "measures"
 
     @property
     def column(self) -> str:
         """Its column in `runs.parquet`."""
-        return f"{ENDING}_{self.name}" if self.is_ending else COLUMN + self.name
+        return f"{ENDING}_{self.name}" if self.is_ending else (QUESTION if self.is_question else COLUMN) + self.name
 
     @property
     def column_meaning(self) -> str:
@@ -74,9 +86,38 @@ def scenario_endings(scenario: Scenario, names: Names) -> list[MeasureSpec]:
     """Return the named endings of a scenario in order, each as a share of runs."""
     places = {str(reading.path[1]): place for place, reading in enumerate(readings_of(scenario)) if reading.is_ending}
     return [
-        MeasureSpec(name, place, "share", "share", names.words("endings", name, "en"), False, True)
+        MeasureSpec(name, place, "share", "share", names.words("endings", name, "en"), False, True)._replace(
+            notes={"explanation": explain_ending(scenario, name)}
+        )
         for name, place in places.items()
     ]
+
+
+def explain_ending(scenario: Scenario, name: str, language: str = "en") -> str:
+    """Return one sentence on what an ending means: the first of its `narrative`, or else of its `text`. It may be empty."""
+    texts = scenario.endings[name].narrative or scenario.endings[name].text or {"en": ""}
+    return re.split(r"(?<=[.!?])\s", " ".join(in_language(texts, language).split()))[0]
+
+
+def in_language(texts: Mapping[Any, str], language: str = "en") -> str:
+    """Return a scenario's text in a language, else in English, else in its first."""
+    return texts.get(language) or texts.get("en") or next(iter(texts.values()))
+
+
+def scenario_questions(scenario: Scenario) -> list[MeasureSpec]:
+    """Return a world's questions. Each notes the ids that it is `about`, and its `date` if it is only about dated events."""
+    found = []
+    for place, reading in enumerate(readings_of(scenario)):
+        if reading.is_question:
+            name, words_used = str(reading.path[1]), words_in(reading.text)
+            about = sorted(words_used & {*scenario.states, *scenario.organisations, *scenario.events})
+            events = [scenario.events[one] for one in about if one in scenario.events]
+            days = [one.at.isoformat() for one in events if one.at]
+            states = [one for one in about if one in scenario.states] + [one.crisis.target for one in events if one.crisis]
+            notes = {"about": about, "date": max(days) if days and len(days) == len(events) else "", "state": [*states, ""][0]}
+            title = in_language(scenario.questions[name].title)
+            found.append(MeasureSpec(name, place, "share", "share", title, False, is_question=True, notes=notes))
+    return found
 
 
 def columns(lived: RunResults, measures: Sequence[MeasureSpec]) -> list[pl.Series]:

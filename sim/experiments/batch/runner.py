@@ -20,7 +20,7 @@ from sim.experiments.batch.files import write_error_message
 from sim.experiments.batch.folder import Folder
 from sim.experiments.batch.fronts.layout import describe_fronts
 from sim.experiments.batch.layout import DRAWS, TIMING, YEARS
-from sim.experiments.batch.measures import MeasureSpec, scenario_endings, scenario_measures
+from sim.experiments.batch.measures import MeasureSpec, scenario_endings, scenario_measures, scenario_questions
 from sim.experiments.batch.remote import RemoteWorker, Workers
 from sim.experiments.batch.request import FORMAT, Request, json_text
 from sim.experiments.batch.shard_encoding import EncodedRuns, Packing
@@ -85,6 +85,7 @@ class Batch:
         self._watch = watch
         self._workers = workers
         self._measures = scenario_measures(start.scenario, start.names) + scenario_endings(start.scenario, start.names)
+        self._measures += scenario_questions(start.scenario)
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
         self._labels = labels_of(start, self._measures) | {"record": dict(request.record), "own": dict(request.own)}

@@ -35,6 +35,7 @@ from sim.rules.vocab import kinds
 from sim.utils.intervals import estimate_to_dict, mean, share
 
 Data = dict[str, Any]
+SECTIONS = ("measures", "endings", "questions")
 
 COUNTED_COLUMNS = [
     "seed", "faulted", "organisation", "event", "crisis", "crisis_kind", "target", "asked_on", "asked", "granted", "verdict",
@@ -177,7 +178,7 @@ class SummaryAccumulator:
         drawn = "parameters" in asked["uncertain"]
         stored = set(column_names(runs_file))  # runs of an earlier release may lack a statistic
         statistics = [one for one in STATISTICS if one.name in stored]
-        measures = sorted(measures, key=lambda one: one.is_ending)
+        measures = sorted(measures, key=lambda one: SECTIONS.index(one.section))
         columns = _columns(runs_file, [*(one.name for one in statistics), *(one.column for one in measures)], runs)
         summary = {
             "scenario": asked["scenario"],
@@ -188,8 +189,7 @@ class SummaryAccumulator:
             **as_field(stored_agents(asked), with_sources=False),
             **self.counts(runs),
             "statistics": [_row(statistic, next(columns), drawn) for statistic in statistics],
-            "measures": [_row(measure, next(columns), drawn) for measure in measures if not measure.is_ending],
-            "endings": [_row(measure, next(columns), drawn) for measure in measures if measure.is_ending],
+            **{key: [_row(one, next(columns), drawn) for one in measures if one.section == key] for key in SECTIONS},
             "membership": _membership(sums, states),
             "years": _years(sums),
             "appeals": self._appeals(sound),
@@ -285,6 +285,7 @@ def _row(told_of: Statistic | MeasureSpec, column: tuple[np.ndarray, np.ndarray]
         "sort": told_of.sort,
         "meaning": told_of.meaning,
         **({"given": told_of.given} if isinstance(told_of, MeasureSpec) and told_of.given else {}),
+        **(told_of.notes or {} if isinstance(told_of, MeasureSpec) else {}),
         **estimate_to_dict(estimate),
         **({"ignorance": uncertainty_range(seeds, values)} if weights_drawn else {}),
     }

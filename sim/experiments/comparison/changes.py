@@ -22,7 +22,7 @@ from sim.scenario.models.translations import remove_translations
 NOT_SIMULATED = {
     "format", "id", "title", "summary", "briefing", "credit", "extends", "remove", "replace", "include", "templates", "words",
     "measures", "expect", "record", "diverges", "bookmarks", "cards", "portraits", "premise", "threads", "watch", "play",
-    "endings", "indicators", "facts", "groups",
+    "endings", "questions", "indicators", "facts", "groups",
 }  # fmt: skip
 """Sections that do not influence a run."""
 ANNOTATIONS = {"title", "plain_title", "presumes", "text", "narrative", "in_article", "picture", "name", "source", "note"}

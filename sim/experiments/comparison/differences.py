@@ -14,7 +14,7 @@ import polars as pl
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import write_error_message
 from sim.experiments.batch.layout import FINDINGS
-from sim.experiments.batch.measures import COLUMN, ENDING
+from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
 from sim.experiments.batch.metadata_reader import check_format, damaged, read_run_metadata, read_summary, rules_label
 from sim.experiments.batch.parameter_uncertainty import uncertainty_range
 from sim.experiments.batch.parquet import column_names, read_table
@@ -42,7 +42,7 @@ class DerivedOutcomes(NamedTuple):
 
 
 class RunTable(NamedTuple):
-    """One scenario's runs. Of the `summary`, only the entries that name its statistics, measures and endings are read."""
+    """One scenario's runs. Of the `summary`, only the entries that name its statistics, measures, endings and questions are read."""
 
     name: str
     columns: Sequence[str]
@@ -165,8 +165,9 @@ def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) ->
         for entry in summary["measures"]
         if COLUMN + entry["name"] in columns[1]
     ]
+    explained = {one["name"]: one.get("explanation", "") for own in (summary, second_summary) for one in own.get("endings", ())}
     endings = [
-        {"name": ending, "meaning": title, **paired(f"{ENDING}_{ending}", sort="share")}
+        {"name": ending, "meaning": title, "explanation": explained.get(ending, ""), **paired(f"{ENDING}_{ending}", sort="share")}
         for ending, title in _comparable_endings(summary, second_summary).items()
     ]
     crises = [
@@ -176,6 +177,12 @@ def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) ->
         if derived.values.keys() >= set(names)
     ]
     found = {"statistics": rows, "measures": measures, "members": members, "endings": endings, "crises": crises}
+    asked = {entry["name"]: entry["meaning"] for entry in summary.get("questions", ())}
+    found["questions"] = [
+        {key: entry[key] for key in ("name", "meaning", "about", "date", "state")} | paired(QUESTION + entry["name"], sort="share")
+        for entry in second_summary.get("questions", ())
+        if asked.get(entry["name"]) == entry["meaning"]  # two worlds may use one id for different questions
+    ]
     unpaired = [
         {"scenario": names[side], **entry}
         for side, own in ((1, second_summary), (0, summary))

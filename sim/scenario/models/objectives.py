@@ -111,6 +111,13 @@ class MeasureEntry(Strict):
     )
 
 
+class QuestionEntry(Strict):
+    """Something that readers want to know about a world. Every answer about the world or a variant of it gives its chance."""
+
+    title: Text = Field(description="a short statement, such as `The Union ends`")
+    expression: Expression = Field(description="the condition under which the statement is true on the last day")
+
+
 class WatchEntry(Strict):
     """The history that a spectator sees first, and what it means for a history to follow the scenario's source."""
 

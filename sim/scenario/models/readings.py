@@ -57,9 +57,14 @@ class Reading(NamedTuple):
         """True for the condition of a named ending."""
         return self.path[0] == "endings"
 
+    @property
+    def is_question(self) -> bool:
+        """True for one of the world's questions."""
+        return self.path[0] == "questions"
+
 
 def readings_of(scenario: Scenario) -> Iterator[Reading]:
-    """Yield the measures, the objectives of each state, the condition of each ending, and then each measure's `if`."""
+    """Yield the measures, each state's objectives, the condition of each ending, each measure's `if`, and the questions."""
     for name, measure in scenario.measures.items():
         yield _measure(("measures", name), measure)
     for state, entry in scenario.states.items():
@@ -71,6 +76,8 @@ def readings_of(scenario: Scenario) -> Iterator[Reading]:
         if measure.given is not None:
             when = (readings.AT_DAY, measure.when.toordinal()) if isinstance(measure.when, date) else (readings.AT_END, NEVER)
             yield Reading(("measures", name, "if"), measure.given, (A_TRUTH,), *when)
+    for name, question in scenario.questions.items():
+        yield Reading(("questions", name, "expression"), question.expression, (A_TRUTH,), readings.AT_END, NEVER)
 
 
 def first_ending(scenario: Scenario) -> int:

@@ -40,7 +40,7 @@ from sim.scenario.models.facts import FactEntry
 from sim.scenario.models.flags import FlagEntry
 from sim.scenario.models.history_entries import ExplainsEntry, GovernmentEntry, Pair, Reference, RiskEntry
 from sim.scenario.models.maps import MapEntry
-from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry, WatchEntry
+from sim.scenario.models.objectives import Difficulty, ExpectEntry, MeasureEntry, ObjectiveEntry, QuestionEntry, WatchEntry
 from sim.scenario.models.portraits import PortraitEntry
 from sim.scenario.models.resources import Amount, BudgetEntry, GarrisonEntry, RouteEntry, StockEntry, SupplyEntry
 from sim.scenario.models.rungs import StandingForce
@@ -418,6 +418,9 @@ class Scenario(Strict):
     endings: dict[Identifier, EndingEntry] = Field(default_factory=dict, description="named endings; the first match applies")
     threads: dict[Identifier, ThreadEntry] = Field(default_factory=dict, description="subjects that the article groups together")
     indicators: dict[Identifier, IndicatorEntry] = Field(default_factory=dict, description="numbers that the game always shows")
+    questions: dict[Identifier, QuestionEntry] = Field(
+        default_factory=dict, description="what every answer addresses, gravest first; a variant inherits them"
+    )
     measures: dict[Identifier, MeasureEntry] = Field(default_factory=dict, description="columns of the results")
     expect: dict[Identifier, ExpectEntry] = Field(default_factory=dict, description="expected outcomes, tested over many seeds")
     record: Identifier | None = Field(

@@ -38,6 +38,7 @@ MERGED = (
     "actors",
     "hazards",
     "events",
+    "questions",
     "measures",
     "expect",
     "bookmarks",

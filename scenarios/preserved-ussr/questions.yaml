@@ -1,0 +1,9 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# What every answer about this world addresses, gravest first.
+
+questions:
+  union: {title: "The Union ends", expression: "flag(union-ended)"}
+  garrisons: {title: "The Union's garrisons fight each other", expression: "fired(garrison-war)"}
+  marshals: {title: "The army rules the Union", expression: "present(UNI) and (flag(marshals) or fact(junta))"}
+  ukraine: {title: "Ukraine is in the Union", expression: "member(UKR, USS)"}
+  alliance: {title: "An alliance of four or more lasts", expression: "fact(working-alliance)"}

@@ -1,0 +1,11 @@
+# yaml-language-server: $schema=../scenario.schema.json
+# What every answer about this world addresses, gravest first.
+
+questions:
+  invasion: {title: "Russia invades Ukraine", expression: "fired(ukraine_2022)"}
+  crimea: {title: "Russia seizes Crimea", expression: "fired(crimea_2014) and outcome(crimea_2014) != 'held'"}
+  georgia: {title: "Russia fights for South Ossetia", expression: "fired(georgia_war_2008)"}
+  karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "outcome(karabakh_2023) == 'territory_lost'"}
+  january: {title: "The CSTO grants Kazakhstan troops", expression: "granted(kazakhstan_2022, CSTO) >= 'peacekeepers'"}
+  alliance: {title: "Russia keeps its alliance", expression: "in_force(CSTO) and members(CSTO) >= 3 and member(RUS, CSTO)"}
+  armenia: {title: "Armenia stays an active ally", expression: "status(ARM, CSTO) == 'member'"}

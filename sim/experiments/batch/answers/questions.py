@@ -1,0 +1,30 @@
+"""A world's questions in an answer: which are still open, and their chances on one line."""
+
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from sim.experiments.formatting.numbers import percentage
+
+Data = Mapping[str, Any]
+
+
+def is_open(question: Data, since: str) -> bool:
+    """Return whether a question is still open on a day: it is not only about events that are dated earlier."""
+    return not question["date"] or question["date"] >= since
+
+
+def open_questions(summary: Data) -> list[Data]:
+    """Return the questions of a batch that are open on the day of its change, or else on its first day."""
+    since = summary.get("variant", {}).get("since") or summary.get("first_day", "")
+    return [one for one in summary.get("questions", ()) if one["n"] and is_open(one, since)]
+
+
+def in_sentence(statement: str) -> str:
+    """Return a question's title for the middle of a sentence. Only an article is known not to be a name."""
+    return re.sub(r"^(The|An?) ", lambda article: article[0].lower(), statement)
+
+
+def chances(statements: Iterable[tuple[str, float]]) -> str:
+    """Return statements with their shares of runs as a list for the middle of a sentence."""
+    return ", ".join(f"{in_sentence(title)} ({percentage(share)} %)" for title, share in statements)
