@@ -24,6 +24,7 @@ from sim.rules.world.uncertainty import VALUE
 from sim.scenario.build import Start
 from sim.scenario.load import load
 from sim.scenario.portable_start import Opening, opening_from_buffers, opening_of
+from sim.scenario.validation.check_geography import GEOGRAPHY_CODES
 from sim.utils.input_warnings import InputWarning
 
 BY_NAME = {parameter.name: parameter for parameter in PARAMETERS}
@@ -84,6 +85,8 @@ def start_of(
     for warning in loaded.warnings:
         if warning.key == "retired-parameter":
             warnings.warn(warning.render(), FutureWarning, stacklevel=2)
+        elif warning.key in GEOGRAPHY_CODES:
+            warnings.warn(warning.render(), InputWarning, stacklevel=2)
     return built_once(loaded, crises, uncertain)
 
 

@@ -11,7 +11,6 @@ from pydantic import BaseModel
 
 from sim.authoring.checks.diagnostic_codes import ENTRIES
 from sim.authoring.checks.finding import LAYERS
-from sim.authoring.checks.map_regions import lands
 from sim.authoring.field_descriptions import models
 from sim.authoring.reference_examples import cut_examples
 from sim.authoring.reference_types import NAMED_TYPES, describe_type, heading_of, link_to, quote_all
@@ -22,6 +21,7 @@ from sim.authoring.shared_definitions import Schema
 from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, NAMED_VALUES
 from sim.scenario.bytecode.expression_quantifiers import OVER
+from sim.scenario.geography.map_regions import lands
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
 from sim.scenario.models.objectives import DIFFICULTIES

@@ -46,6 +46,7 @@ from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.document import IDENTIFIER, FileDocument, KeyPath, Places
 from sim.scenario.reader.formats import FORMATS_WITH_OLD_KEYS
+from sim.scenario.reader.ignore_comments import without_ignored
 from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
 from sim.scenario.result_cache import cached_result
@@ -289,7 +290,7 @@ def _examined(
     told = _told(_with_remedies(faults + found.faults, written, layers), layers)
     if found.scenario is None or found.names is None or found.script is None or any(one.severity == "error" for one in told):
         return ExaminedScenario(told, written, found.scenario, layers=layers)
-    loaded = LoadedScenario(found.scenario, found.names, found.script, told, written, file, overrides)
+    loaded = LoadedScenario(found.scenario, found.names, found.script, without_ignored(told, written), written, file, overrides)
     if found.scenario.history == "living" and is_kept_current(written):
         is_own = any(path == ("reference",) for _, path in applied) or written.value(("span", "from")) != first_day
         # Overrides are a what-if, unless they ask for a record of their own or begin history on another day.

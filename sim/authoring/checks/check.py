@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from sim.authoring.checks.changes import own_changes
 from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import LAYERS, Finding, Report, folded
-from sim.authoring.checks.ignore import apply_ignores, ignores_in
+from sim.authoring.checks.finding import LAYERS, Finding, Report, finding_of, folded
+from sim.authoring.checks.ignore import apply_ignores
 from sim.authoring.checks.passes.registry import broken, run_passes
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.scenario.load import ExaminedScenario, LoadedScenario, examine, examine_text
@@ -16,10 +16,11 @@ from sim.scenario.merging.extends import Layer, is_inherited
 from sim.scenario.merging.misfits import is_in_shipped_file
 from sim.scenario.merging.removals import LEFT_OUT, mapping_entries
 from sim.scenario.models.card_logic.card_events import is_in_trigger_event
+from sim.scenario.reader.ignore_comments import ignores_in
 from sim.utils.gc_control import gc_paused
 
-OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused", "unusable-approach")
-"""Findings that are suppressed in a parent's files: a child may remove the readers of its flags, or the towns of its axes."""
+OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
+"""Findings that are suppressed in a parent's files: a child may remove the readers of its flags."""
 
 
 OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "goal-after-game", "card-never-dealt")
@@ -46,7 +47,7 @@ def report_text(text: str, name: str) -> Report:
 
 def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> Report:
     """Run all applicable checks on an examined scenario."""
-    findings = [Finding(fault) for fault in examined.faults]
+    findings = [finding_of(fault) for fault in examined.faults]
     view = LintContext.of(examined)
     if view is not None:
         with gc_paused():

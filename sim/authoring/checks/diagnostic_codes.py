@@ -469,6 +469,13 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "the latitude and longitude of a capital, town, base, place or outline are swapped",
         "swap them",
     ),
+    CodeInfo(
+        "misplaced",
+        "meaning",
+        "a town, base or place lies far outside its state or far off its front, or an axis begins far from its border",
+        "correct its `at`, the order of `via`, or `km`",
+    ),
+    CodeInfo("unused-town", "meaning", "an entry of `front_towns` has an id that is also under `towns`", "move it to `towns`"),
     CodeInfo("land-of-two", "meaning", "a map piece is assigned to two states", "assign it to only one"),
     CodeInfo("unknown-place-name", "meaning", "dated names of a place that the scenario lacks", "use the place's English name"),
     CodeInfo("circular-places", "meaning", "places lie behind each other in a circle", "remove `behind` from the first of them"),

@@ -75,6 +75,11 @@ class Finding:
         }
 
 
+def finding_of(fault: Diagnostic) -> Finding:
+    """Return the finding for a diagnostic of loading. Those that rest on the map are only likely, since a world may redraw it."""
+    return Finding(fault, LIKELY if fault.key in ("misplaced", "swapped-coordinates") else CERTAIN)
+
+
 class Report(NamedTuple):
     """The findings, the layers that were checked and the files that were read. A failed layer prevents the later ones."""
 

@@ -4,58 +4,14 @@ The reason is required so that later readers know that the warning was understoo
 suppressed, because a scenario with an error does not run.
 """
 
-import re
 from collections.abc import Iterable
-from typing import NamedTuple
 
 from sim.authoring.checks.diagnostic_codes import KEYS
 from sim.authoring.checks.finding import LIKELY, Finding
-from sim.scenario.errors import Diagnostic, SourceLocation, did_you_mean, quote
-from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.errors import Diagnostic, did_you_mean, quote
+from sim.scenario.reader.ignore_comments import Ignore
 
 RETIRED_CODES = ("one-sided-border",)
-_BEGINNING = "article4:"
-_COMMENT = re.compile(r"(?:^|\s)#\s*article4:\s*ignore\b\s*(?:\[(?P<keys>[^\]]*)\])?(?P<reason>.*)$")
-
-
-class Ignore(NamedTuple):
-    """An ignore comment."""
-
-    place: SourceLocation
-    line: str
-    keys: tuple[str, ...]
-    reason: str
-
-    def covers(self, finding: Finding) -> bool:
-        """Return whether a finding is a warning with one of this comment's codes, on the same or the next line."""
-        place = finding.fault.place
-        return (
-            finding.fault.severity == "warning"
-            and finding.fault.key in self.keys
-            and place is not None
-            and place.file == self.place.file
-            and place.line - self.place.line in (0, 1)
-        )
-
-
-def ignores_in(written: MergedSource) -> list[Ignore]:
-    """Return all ignore comments in a scenario's files."""
-    files: dict[str, tuple[str, ...]] = {}
-    for document in {id(document): document for document, _ in written.origins.values()}.values():
-        if document.may_mention(_BEGINNING):
-            files |= document.files()
-    return [ignore for name, lines in files.items() for ignore in _in_file(name, lines)]
-
-
-def _in_file(name: str, lines: tuple[str, ...]) -> Iterable[Ignore]:
-    """Yield the ignore comments of one file."""
-    for number, line in enumerate(lines, start=1):
-        if _BEGINNING not in line:
-            continue
-        found = _COMMENT.search(line)
-        if found:
-            keys = tuple(key.strip() for key in (found["keys"] or "").split(",") if key.strip())
-            yield Ignore(SourceLocation(name, number, line.index("#", found.start()) + 1), line, keys, found["reason"].strip())
 
 
 def apply_ignores(findings: list[Finding], ignores: list[Ignore], layers: Iterable[str]) -> list[Finding]:
@@ -63,7 +19,7 @@ def apply_ignores(findings: list[Finding], ignores: list[Ignore], layers: Iterab
 
     A comment is not reported as unused if its layer is not among the `layers` that were checked.
     """
-    kept = [finding for finding in findings if not any(one.reason and one.covers(finding) for one in ignores)]
+    kept = [finding for finding in findings if not any(one.reason and one.covers(finding.fault) for one in ignores)]
     return kept + [told for ignore in ignores for told in _faults_of(ignore, findings, tuple(layers))]
 
 
@@ -85,7 +41,7 @@ def _faults_of(ignore: Ignore, findings: list[Finding], layers: tuple[str, ...])
         elif key not in KEYS:
             hint = did_you_mean(key, KEYS)
             yield _told(ignore, "bad-ignore", f"there is no diagnostic code {quote(key)}", hint)
-        elif KEYS[key].layer in layers and not any(ignore.covers(one) and one.fault.key == key for one in findings):
+        elif KEYS[key].layer in layers and not any(ignore.covers(one.fault) and one.fault.key == key for one in findings):
             yield _told(ignore, "unused-ignore", f"there is no {key} here any more: remove the comment")
 
 

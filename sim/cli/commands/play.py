@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.common import USAGE
-from sim.cli.launch import FullScreen, Size, run_window
+from sim.cli.launch import FullScreen, Size, run_window, show_warnings
 from sim.cli.options import preload_rules
 from sim.cli.output import print_notice
 
@@ -32,6 +32,8 @@ def command(
     if watch and (what is None or what.endswith(ENDING)):
         print_notice("error: --watch needs a scenario to watch: article4 play my-world --watch")
         return USAGE
+    if what is not None and not what.endswith(ENDING):
+        show_warnings(what)
 
     def open_screens(app: "App") -> None:
         from sim.gui.screens.flow.loading import Loading
@@ -43,9 +45,6 @@ def command(
             app.push(OpeningScreen(app))
             app.push(Loading.of_save(app, Path(what)))
         else:
-            from sim.scenario.reader.discovery import find
-
-            find(what)  # a name that leads nowhere is told before a window opens on it
             app.push(OpeningScreen(app, world=what))
         if watch and what is not None:
             from sim.gui.live_reload import ScenarioWatcher

@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.launch import FullScreen, Size, run_window
+from sim.cli.launch import FullScreen, Size, run_window, show_warnings
 from sim.cli.options import preload_rules
 
 if TYPE_CHECKING:
@@ -24,9 +24,7 @@ def command(
 ) -> int:
     """Watch an alliance decide, crisis by crisis: appeal, roll call, deployment and outcome."""
     preload_rules()
-    from sim.scenario.reader.discovery import find
-
-    find(scenario)  # a name that leads nowhere is told before a window opens on it
+    show_warnings(scenario)
 
     def open_screens(app: "App") -> None:
         from sim.game.core.setup import Setup

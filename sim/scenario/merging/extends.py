@@ -181,6 +181,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
             raise ScenarioError(faults)
         return own, (Layer(own, (), (), catalogues, file),)
     from sim.scenario.merging.overlay import inheritable_copy, join, merge_over  # deferred: only `extends` needs the schema here
+    from sim.scenario.merging.shortened_axes import shorten_axes, town_positions
 
     name_after_file(own)
     base: MergedSource | None = None
@@ -219,6 +220,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     placeholders = set(base.never)
     own.warnings += tuple(stand_in_for_retired(base, own, (layer.written for layer in layers), repairs.retired))
     deleted = [cut for layer in layers if layer.shipped_parents for cut in layer.cuts]
+    positions = town_positions(base) if taken else {}
     cuts = cut_entries(own, base, deleted, shipped, repairs)
     if ("events",) in taken:
         _without_game(base, own)
@@ -237,6 +239,7 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
         base.drop(("events", name))
     drop_later_places(base, own, own_format, (layer.written for layer in layers if layer.file and shipped_id(layer.file)))
     merge_over(base, own)
+    shorten_axes(base, own, positions)
     undo_changes_to_retired(base, own, base.never - placeholders)
     for path in unfounded:
         base.drop(path)

@@ -5,13 +5,12 @@ so does a mistake in a user's own parent, so that their errors are reported.
 """
 
 from collections.abc import Iterable
-from pathlib import Path
 
 from sim.scenario.errors import Diagnostic
 from sim.scenario.merging.inherited_game import GAME, fit_to_span, leave_out
 from sim.scenario.merging.removals import UNKNOWN_ID, drop_dependents, kind_of, note_left_out, removed_ids, with_followers
 from sim.scenario.models.card_logic.card_events import is_in_trigger_event
-from sim.scenario.reader.discovery import scenario_folder
+from sim.scenario.reader.discovery import is_shipped_file
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
@@ -76,7 +75,7 @@ def _drop(written: MergedSource, path: KeyPath) -> None:
 
 def is_in_shipped_file(fault: Diagnostic) -> bool:
     """Return whether a diagnostic is located in a file of a shipped scenario."""
-    return fault.place is not None and Path(fault.place.file).resolve().is_relative_to(scenario_folder().resolve())
+    return fault.place is not None and is_shipped_file(fault.place.file)
 
 
 def _is_caused_by_change(fault: Diagnostic, written: MergedSource, own: MergedSource) -> bool:

@@ -108,6 +108,8 @@ INHABITANTS = {"capital": 800_000.0, "city": 250_000.0, "town": 60_000.0, "valle
 GATES = ("crossing", "corridor", "pass")
 LANDINGS = ("airport", "port")
 """Kinds of location where help can arrive by air or sea."""
+IN_THE_CAPITAL = ("capital", "government_quarter")
+"""Kinds of location that lie at the capital unless they say otherwise."""
 OF_TOWNS = ("city", "town", "capital")
 """Kinds of location that are named after their town alone."""
 
@@ -197,15 +199,32 @@ def circles_in(behind: Mapping[str, str | None]) -> Iterator[list[str]]:
             yield chain
 
 
+def positions_of(places: Mapping[str, PlaceEntry], capital: At) -> dict[str, At]:
+    """Return where each place lies. Those without `at` lie evenly between two linked places, or else at the capital."""
+    known = {name: entry.at or capital for name, entry in places.items() if entry.at or entry.kind in IN_THE_CAPITAL}
+    for last in [*known]:
+        chain = [last]
+        while (before := places[chain[-1]].behind) is not None and before in places and before not in chain:
+            chain.append(before)
+            if before in known:
+                (east, north), (to_east, to_north) = known[last], known[before]
+                eastwards = (to_east - east + 180.0) % 360.0 - 180.0
+                for step, name in enumerate(chain[1:-1], start=1):
+                    share = step / (len(chain) - 1)
+                    known[name] = (east + share * eastwards + 180.0) % 360.0 - 180.0, north + share * (to_north - north)
+                break
+    return {name: known.get(name, capital) for name in places}
+
+
 def written_sites(places: Mapping[str, PlaceEntry], capital: At) -> tuple[Site, ...]:
     """Build the locations that a crisis names. A circle, of which `check` warns, is opened at its first place."""
     behind = {name: entry.behind for name, entry in places.items()}
     behind |= {circle[0]: None for circle in circles_in(behind)}
-    sites = []
+    sites, positions = [], positions_of(places, capital)
     for name, entry in places.items():
         before = behind[name]
-        site = written_site(name, entry, capital, -1 if before is None else [*places].index(before))
-        straight = 0 if before is None else round(km_between(site.at, places[before].at or capital))
+        site = written_site(name, entry, positions[name], -1 if before is None else [*places].index(before))
+        straight = 0 if before is None else round(km_between(site.at, positions[before]))
         sites.append(site._replace(km=straight if entry.km is None else entry.km))
     return tuple(sites)
 
@@ -232,14 +251,14 @@ def layout_of(kind: str) -> int:
     return words.LAYOUT_OF[kinds.CRISIS_KINDS.index(kind)]
 
 
-def written_site(name: str, entry: PlaceEntry, capital: tuple[float, float], behind: int) -> Site:
+def written_site(name: str, entry: PlaceEntry, at: At, behind: int) -> Site:
     """Build a location named in the scenario, taking omitted values from the defaults of its kind."""
     habit = HABITS[entry.kind]
     return Site(
         id=name,
         name=name_of(name, entry),
         kind=entry.kind,
-        at=entry.at or capital,
+        at=entry.at or at,
         worth=habit.worth if entry.worth is None else entry.worth,
         cover=entry.cover or habit.cover,
         people=habit.people if entry.people is None else entry.people,

@@ -82,7 +82,7 @@ class PlaceEntry(Strict):
 
     kind: PlaceKind
     name: Text | None = Field(None, description="display name; defaults to the id")
-    at: At | None = Field(None, description="longitude and latitude; defaults to the capital's")
+    at: At | None = Field(None, description="longitude and latitude; by default between its linked places, else the capital's")
     status: Status | None = Field(None, description="initial control; derived from the intensity if omitted")
     worth: Share | None = Field(None, description="share of the total stake")
     cover: Annotated[float, Field(ge=1, le=3)] | None = Field(None, description="how much the terrain favours the defender")

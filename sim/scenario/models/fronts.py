@@ -86,7 +86,7 @@ class Country:
         self.approaches: dict[str, list[Axis]] = {}
         for side, entries in state.approaches.items():
             for way in entries:
-                # A variant may have removed a town of an axis that it inherits. `check` reports those of its own axes.
+                # Loading warns of an unknown town.
                 if towns := tuple(ids[id] for id in way.via if id in ids):
                     km = way.km if way.via[0] in ids else way.km + TOWN_DEPTH
                     self.approaches.setdefault(side, []).append(Axis(km, towns))
@@ -99,6 +99,12 @@ class Country:
         if axes not in self._fronts:
             self._fronts[axes] = self._fitted(axes)
         return self._fronts[axes]
+
+    def crowded_out(self, enemy: str) -> tuple[str, ...]:
+        """Return the towns of the second axis against an enemy for which its front has no room."""
+        main, *others = self.front(enemy).axes
+        wanted = self._second(self._axes(enemy), main.towns)
+        return wanted[sum(len(axis.towns) for axis in others) :]
 
     def km(self, first: str, second: str) -> float:
         """Return the distance between two towns, given by id."""
@@ -157,8 +163,7 @@ class Country:
         """Cut axes down to the distinct towns for which a fight has room, and choose where allies land."""
         main = self._distinct(axes[0].towns, ())
         main = main[: main.index(self.capital) + 1] if self.capital in main else main
-        # The capital ends a war, so only the main axis may lead to it.
-        second = self._distinct(axes[1].towns, (*main, self.capital), stop=True) if len(axes) > 1 else ()
+        second = self._second(axes, main)
         goal = landing = main[-1]
         if len(main) < words.PLACES and (len(main) == 1 or not self.towns[goal].airfield):
             fields = [id for id, town in self.towns.items() if town.airfield and self._distinct((id,), (*main, *second))]
@@ -166,6 +171,10 @@ class Country:
             landing = min(rear, key=lambda id: self.km(id, goal), default=goal)
         second = second[: words.PLACES - len({*main, landing})]
         return Front(tuple(Axis(axis.km, towns) for axis, towns in zip(axes, (main, second), strict=False) if towns), landing)
+
+    def _second(self, axes: Sequence[Axis], main: Sequence[str]) -> tuple[str, ...]:
+        """Return the towns of the second axis up to the main axis or the capital, which ends a war."""
+        return self._distinct(axes[1].towns, (*main, self.capital), stop=True) if len(axes) > 1 else ()
 
     def _distinct(self, towns: Sequence[str], taken: Sequence[str], *, stop: bool = False) -> tuple[str, ...]:
         """Return the towns that lie apart from each other and from `taken`; with `stop`, only up to the first that does not."""

@@ -29,6 +29,11 @@ def scenario_folder() -> Path:
     raise ScenarioError([Diagnostic("error", "no-scenarios", None, "this installation has no scenarios: reinstall article4")])
 
 
+def is_shipped_file(name: str) -> bool:
+    """Return whether a file lies in the folder of the shipped scenarios."""
+    return Path(name).resolve().is_relative_to(scenario_folder().resolve())
+
+
 def shipped() -> tuple[str, ...]:
     """Return the sorted ids of the shipped scenarios, which are folders with a `scenario.yaml` or single files."""
     names = set()

@@ -14,6 +14,7 @@ from sim.scenario.validation.check_calendars import check_calendar
 from sim.scenario.validation.check_cards import check_card_triggers
 from sim.scenario.validation.check_clauses import check_clauses, check_office_risks
 from sim.scenario.validation.check_events import check_chains, check_crises, check_dates, check_hazards, check_triggers
+from sim.scenario.validation.check_geography import check_geography
 from sim.scenario.validation.check_lands import check_bases, check_disputes, check_neighbours, check_series, check_units
 from sim.scenario.validation.check_objectives import check_story
 from sim.scenario.validation.check_organisations import (
@@ -108,6 +109,7 @@ CHECKS: tuple[Callable[[ValidationContext], None], ...] = (
     check_story,
     check_calendar,
     check_borders,
+    check_geography,
     check_embedded_size,
 )
 """All checks, in the order in which their diagnostics are listed."""

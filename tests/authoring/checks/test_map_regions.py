@@ -3,9 +3,9 @@
 import pytest
 
 from sim.authoring.checks.check import report_text
-from sim.authoring.checks.map_regions import lands
 from sim.gui.map.atlas import atlas
 from sim.gui.map.territory import Territory
+from sim.scenario.geography.map_regions import lands
 from sim.scenario.load import load_text
 
 WORLD = """format: 2
@@ -56,7 +56,7 @@ def test_the_names_are_those_of_the_map_that_is_drawn():
 
 def test_a_map_that_cannot_be_read_is_told_once(monkeypatch, tmp_path):
     lands.cache_clear()
-    monkeypatch.setattr("sim.authoring.checks.map_regions.scenario_folder", lambda: tmp_path / "scenarios")
+    monkeypatch.setattr("sim.scenario.geography.map_regions.scenario_folder", lambda: tmp_path / "scenarios")
     try:
         assert [(key, severity) for key, severity, _, _ in told("map: {shown_as: {MIL: [Italy]}}\n")] == [("no-map", "warning")]
     finally:

@@ -8,9 +8,9 @@ import pygame
 import pytest
 from project.gate.cases import variants_for_release
 
-from sim.authoring.checks.map_regions import lands
 from sim.gui.kit.shapes import flag
 from sim.gui.map.atlas import atlas
+from sim.scenario.geography.map_regions import lands
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import shipped
 from sim.utils.countries.flags import flag_code

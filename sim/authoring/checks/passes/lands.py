@@ -1,17 +1,15 @@
-"""Check the use of the map: unknown pieces, misplaced capitals and states without territory."""
+"""Check the use of the map: unknown pieces and states without territory."""
 
 import re
-from collections.abc import Iterable, Iterator
-from math import radians
+from collections.abc import Iterator
 from typing import Any
 
 from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.finding import CERTAIN, POSSIBLE
-from sim.authoring.checks.map_regions import Lands, borders, lands
 from sim.scenario.errors import did_you_mean, nearest, quote
+from sim.scenario.geography.map_regions import Lands, lands
 from sim.scenario.models.effects import EffectBody, bodies
 from sim.scenario.models.effects.states import Dissolve, Merge, Split
-from sim.scenario.models.suggestions import remedy_for_swap
 from sim.scenario.reader.document import KeyPath
 
 SHOWN = 6
@@ -85,47 +83,6 @@ def land_of_two_states(view: LintContext) -> None:
             message = f"{piece} is assigned to both {other} and {state}: it is shown only as {state}'s"
             hint = f"remove it from one of the two: {there[1]}.{other} or {path[1]}.{state}"
             view.tell("land-of-two", path, message, hint, confidence=CERTAIN)
-
-
-def pieces_of(view: LintContext, held: Lands, states: Iterable[str]) -> list[int]:
-    """Return the indices of the shipped pieces that form the territory of some states."""
-    own = {piece for state in states for piece in (state, *view.scenario.map.shown_as.get(state, ()))}
-    return [index for index, of in enumerate(zip(held.pieces, held.owners, strict=True)) if not own.isdisjoint(of)]
-
-
-def swapped_capitals(view: LintContext) -> None:
-    """Report capitals that are outside their state but would be inside it with latitude and longitude swapped."""
-    if (held := lands()) is None:
-        return
-    for name, state in view.scenario.states.items():
-        pieces = pieces_of(view, held, [name])
-        latitude, longitude = state.capital.latitude, state.capital.longitude
-        if not pieces or abs(longitude) > NORTH_POLE or (outlines := borders()) is None:
-            continue
-        is_swapped = outlines.enclose(pieces, longitude, latitude) and not outlines.enclose(pieces, latitude, longitude)
-        if is_swapped and (name in held.known() or _is_nearer(view, name, longitude, latitude)):
-            message = (
-                f"{latitude:g} north, {longitude:g} east is not in the territory of {name}, but would be with the two swapped"
-            )
-            hint = remedy_for_swap(view.written, ("states", name, "capital", "at"), longitude, latitude)
-            view.tell("swapped-coordinates", ("states", name, "capital", "at"), message, hint)
-
-
-NORTH_POLE = 90.0
-"""The maximum latitude in degrees."""
-
-
-def _is_nearer(view: LintContext, name: str, latitude: float, longitude: float) -> bool:
-    """Return whether a point is closer to the other capitals than the state's own. An invented capital may be off its land."""
-    from sim.scenario.build import great_circle  # deferred: imports the whole builder, and is rarely needed
-
-    here = view.scenario.states[name].capital
-    others = [state.capital for other, state in view.scenario.states.items() if other != name]
-    now, then = (
-        sum(great_circle(*map(radians, (*place, other.latitude, other.longitude))) for other in others)
-        for place in ((here.latitude, here.longitude), (latitude, longitude))
-    )
-    return then < now
 
 
 def land_that_nobody_gets(view: LintContext) -> None:

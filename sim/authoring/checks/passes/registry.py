@@ -12,12 +12,11 @@ from sim.authoring.checks.passes.budgets import payments_in_dollars, payments_to
 from sim.authoring.checks.passes.calendars import cards_without_stakes, occasions_that_never_arise
 from sim.authoring.checks.passes.card_timing import cards_between_deals
 from sim.authoring.checks.passes.cards import cards_never_dealt, cards_waiting_in_vain
-from sim.authoring.checks.passes.coordinates import swapped_outlines, swapped_points
 from sim.authoring.checks.passes.effects import clauses_without_use, effects_of_nothing
 from sim.authoring.checks.passes.endings import endings_that_never_hold
 from sim.authoring.checks.passes.events import always_true_conditions, dead_events, unused_own
 from sim.authoring.checks.passes.fonts import letters_without_font
-from sim.authoring.checks.passes.fronts import circular_places, unusable_approaches
+from sim.authoring.checks.passes.geography import geography_among_shipped
 from sim.authoring.checks.passes.goals import goals_that_never_hold
 from sim.authoring.checks.passes.impossible_effects import effects_ruled_out
 from sim.authoring.checks.passes.lands import (
@@ -26,7 +25,6 @@ from sim.authoring.checks.passes.lands import (
     land_that_nobody_gets,
     lands_of_the_map,
     states_without_land,
-    swapped_capitals,
 )
 from sim.authoring.checks.passes.leaders import (
     leaders_without_successor,
@@ -112,12 +110,8 @@ PASSES: tuple[Callable[[LintContext], None], ...] = (
     payments_to_oneself,
     lands_of_the_map,
     unknown_dated_places,
-    circular_places,
-    unusable_approaches,
+    geography_among_shipped,
     land_of_two_states,
-    swapped_capitals,
-    swapped_points,
-    swapped_outlines,
     states_without_land,
     land_of_another_country,
     land_that_nobody_gets,

@@ -1,17 +1,20 @@
 """The ids, names and outlines of the pieces of the shipped map, for use in checks.
 
-Outlines are read only when a capital must be located. Drawing the map is done in `sim.gui`.
+Outlines are read only when a point must be located. Drawing the map is done in `sim.gui`.
 """
 
+import math
 import zipfile
 from collections import defaultdict
-from collections.abc import Sequence
-from functools import cache
-from itertools import accumulate, pairwise
+from collections.abc import Iterable, Sequence
+from functools import cache, lru_cache
+from itertools import accumulate
 from typing import Any, NamedTuple
 
 import numpy as np
 
+from sim.rules.vocab.theatre import KM_A_DEGREE
+from sim.scenario.geography.atlas import SEA
 from sim.scenario.models.maps import Regions
 from sim.scenario.reader.discovery import scenario_folder
 
@@ -69,28 +72,52 @@ class Borders(NamedTuple):
         outline: set[int] = set()
         for piece in set(pieces):
             outline ^= self.around.get(piece, set())
-        return bool(sum(at > longitude for line in outline for at in self._crossings(line, latitude)) % 2)
+        starts, ends = _segments_of(frozenset(outline))
+        crosses = (starts[:, 1] > latitude) != (ends[:, 1] > latitude)
+        (east, north), (to_east, to_north) = starts[crosses].T, ends[crosses].T
+        return bool((east + (latitude - north) / (to_north - north) * (to_east - east) > longitude).sum() % 2)
 
-    def _crossings(self, line: int, latitude: float) -> list[float]:
-        """Return the longitudes at which a line crosses a latitude."""
-        norths = self._course(line, 1)
-        if not min(norths) * self.step <= latitude < max(norths) * self.step:
-            return []
-        points = [(east * self.step, north * self.step) for east, north in zip(self._course(line, 0), norths, strict=True)]
-        return [
-            east + (latitude - north) / (to_north - north) * (to_east - east)
-            for (east, north), (to_east, to_north) in pairwise(points)
-            if (north > latitude) != (to_north > latitude)
-        ]
+    def lines_of(self, pieces: Iterable[int], *, is_coast: bool = False) -> set[int]:
+        """Return the lines that bound any of some pieces, or only their coasts."""
+        lines = {line for piece in pieces for line in self.around.get(piece, ())}
+        return lines & self.around[SEA] if is_coast else lines
 
-    def _course(self, line: int, axis: int) -> list[int]:
-        """Return the east (axis 0) or north (axis 1) grid coordinate of each point of a line."""
-        moves = self.moves[self.starts[line] + axis : self.starts[line + 1] : 2]
-        return [*accumulate(moves, initial=self.firsts[2 * line + axis])]
+    def km_to(self, lines: Iterable[int], at: tuple[float, float]) -> float:
+        """Return the distance from a longitude and latitude to the nearest of some lines."""
+        return km_to_segments(_segments_of(frozenset(lines)), at)
+
+    def points(self, line: int) -> np.ndarray:
+        """Return the longitudes and latitudes of a line."""
+        moves = [*self.firsts[2 * line : 2 * line + 2], *self.moves[self.starts[line] : self.starts[line + 1]]]
+        return np.cumsum(np.reshape(moves, (-1, 2)), axis=0) * self.step
 
 
+Segments = tuple[np.ndarray, np.ndarray]
+"""The starts and the ends of straight lines, as longitudes and latitudes."""
 WEST_END = -169.0
 """The longitude at which the map is cut. Points west of it wrap to the eastern end."""
+
+
+@lru_cache(maxsize=128)
+def _segments_of(lines: frozenset[int]) -> Segments:
+    shipped = borders()
+    return segments_in([shipped.points(line) for line in lines] if shipped else [])
+
+
+def segments_in(lines: Sequence[np.ndarray]) -> Segments:
+    """Return the segments of some polylines."""
+    nothing = np.empty((0, 2))
+    return np.concatenate([nothing, *(line[:-1] for line in lines)]), np.concatenate([nothing, *(line[1:] for line in lines)])
+
+
+def km_to_segments(segments: Segments, at: tuple[float, float]) -> float:
+    """Return the distance from a longitude and latitude to the nearest of some segments, on a map that is true at that point."""
+    starts, ends = segments
+    scale, offsets = (math.cos(math.radians(at[1])), 1.0), starts - at
+    offsets[:, 0] = (offsets[:, 0] + 180.0) % 360.0 - 180.0
+    offsets, steps = offsets * scale, (ends - starts) * scale
+    along = np.clip(-(offsets * steps).sum(axis=1) / np.maximum((steps * steps).sum(axis=1), 1e-12), 0.0, 1.0)
+    return KM_A_DEGREE * float(np.hypot(*(offsets + along[:, None] * steps).T).min())
 
 
 @cache
