@@ -31,6 +31,7 @@ from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.display import Unwatched as Unwatched
 from sim.experiments.drivers.hindcasts import run_hindcast
 from sim.experiments.drivers.options import ExecutionOptions, RunOptions, Texts, as_date, as_texts, uncertainty, usable_cores
+from sim.experiments.drivers.parents import compare_batch_with_parent
 from sim.experiments.drivers.reports import write_report
 from sim.experiments.drivers.result_page import write_result_page
 from sim.experiments.drivers.results import Comparison, Results, Swept, comparison_of, swept_of
@@ -167,6 +168,7 @@ def batch(
     batches.run_batch(*planned, folder, Display(), way)
     results = Results(folder, owner)
     if out is not None:  # nobody opens the page of a temporary folder
+        compare_batch_with_parent(os.fspath(world), planned, folder, results.summary, Display(), agents, may_run=False)
         write_result_page(folder, Display().warn, results.summary, os.fspath(world))
     return results
 

@@ -16,8 +16,8 @@ briefing: >-
   garrison that goes unpaid will obey whoever feeds it.
 extends: real-timeline
 replace:
-  [reference, map.place_names, events, units, measures, expect, endings, threads, states.RUS.goals, states.RUS.active_military,
-   pairs.RUS-UKR, pairs.RUS-USA]
+  [reference, map.place_names, events, units, measures, expect, endings, questions, threads, states.RUS.goals,
+   states.RUS.active_military, pairs.RUS-UKR, pairs.RUS-USA]
 remove:
   - states.ARM.goals
   - states.KAZ.goals

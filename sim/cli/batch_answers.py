@@ -28,7 +28,10 @@ def print_batch(folder: Path, summary: Data, page: Path | None, source: str = ""
     answer, card = answer_of(folder, summary), read_run_metadata(folder)
     comparison = []
     if answer.parent and source and card:
-        parts = ["For the causes:" if answer.changes else "For what it causes:", compare_command(answer.parent, source, card)]
+        parts = [
+            "For the causes:" if answer.history or answer.changes else "For what it causes:",
+            compare_command(answer.parent, source, card),
+        ]
         comparison = parts if columns(" ".join(parts)) > WIDTH else [" ".join(parts)]  # a command is never broken
     _print_answer(answer, comparison + _pointer(page))
 

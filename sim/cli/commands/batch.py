@@ -87,8 +87,7 @@ def command(
         if makes_room:
             make_room_for_batch(out, batch.request, screen)
         summaries = [run_batch(batch.start, batch.request, out, screen, way)]
-        if not as_json:
-            compare_batch_with_parent(scenarios[0], batch, out, summaries[0], screen, agents)
+        compare_batch_with_parent(scenarios[0], batch, out, summaries[0], screen, agents, may_run=not as_json)
     else:
         from sim.experiments.drivers.comparisons import finish_comparison, run_batches
 

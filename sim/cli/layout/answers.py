@@ -6,7 +6,7 @@ from typing import NamedTuple
 from rich.cells import set_cell_size
 
 from sim.cli.layout.wrapping import columns, wrap
-from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Member, Share, Side
+from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Member, Moment, Reaction, Share
 from sim.experiments.batch.answers.words import counted, roughly, short_title
 from sim.experiments.formatting.numbers import percentage
 from sim.utils.escaping import for_terminal, single_line
@@ -16,6 +16,8 @@ BAR, LONGEST_NAME = 10, 22
 INDENT = " " * len("2010  ")
 FEWEST_ROWS = 3
 """The crises, members or changes that are shown before all of an author's measures are."""
+MOST_WARNINGS = 2
+VERDICT, SHARES = len("~2010 likelier "), len(" before  after")
 AS_ASCII = str.maketrans("█░“”", '#.""')
 
 
@@ -28,7 +30,10 @@ class Line(NamedTuple):
 
 def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> list[Line]:
     """Return the fullest layout of an answer that fits in `height` lines of `WIDTH`. A narrower screen gets the same content."""
-    rows, measures = max(len(answer.crises), len(answer.members), len(answer.changes), 1), len(answer.measures)
+    rows, measures = (
+        max(len(answer.crises), len(answer.members), len(answer.changes), len(_events(answer)), 1),
+        len(answer.measures),
+    )
     fewest = max(min(rows, FEWEST_ROWS), sum(one.is_own for one in answer.crises))
     gaps = (True, False) if answer.members else (True,)  # a member takes only the line that a gap does
     cuts = [(most, measures, has_gaps) for most in range(rows, fewest - 1, -1) for has_gaps in gaps]
@@ -36,6 +41,11 @@ def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> li
     cuts += [(most, min(measures, 1), False) for most in range(fewest - 1, -1, -1)]
     cut = next((cut for cut in cuts if len(_Layout(answer, WIDTH).lines(*cut)) <= height), cuts[-1])
     return _Layout(answer, min(width, WIDTH)).lines(*cut)
+
+
+def _events(answer: Answer) -> list[Moment]:
+    """Return the events that differ. The change has its own line, and the questions say what stays."""
+    return [one for one in answer.history if one.kind != "change" and (one.kind != "stays" or not answer.questions)]
 
 
 def _safe(text: str) -> str:
@@ -63,9 +73,12 @@ class _Layout:
         steps = [f"{one.step:<8}{_bar(one.share)} {one.number:>6}  {one.caption}" for one in answer.figures if one.step]
         body = [*self._members(rows), *self._ends()]
         body += [line for one in sorted(answer.crises[:rows], key=lambda one: one.day) for line in self._crisis(one)]
-        body += [line for one in answer.changes[:rows] for line in self._change(one)]
-        more = {"more change": len(answer.changes[rows:]), "more measure": len(answer.measures[measures:])}
+        events, changes = _events(answer), [one for one in answer.changes if not one.is_in_history]
+        body += [*self._histories(events[:rows]), *(line for one in changes[:rows] for line in self._change(one))]
+        body += [line for one in answer.reactions[: (rows + 1) // 3] for line in self._reaction(one)]
+        more = {"more change": len(events[rows:]) + len(changes[rows:]), "more measure": len(answer.measures[measures:])}
         more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
+        more["more warning"] = len(answer.warnings[MOST_WARNINGS:])
         rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
         prose = 6 if answer.advance else 4
         return [
@@ -73,10 +86,13 @@ class _Layout:
             Line(),
             *self._text(answer.changed, 2),
             *(line._replace(is_bold=True) for line in self._text(answer.sentence, 3)),
+            *(line for text in answer.warnings[:MOST_WARNINGS] for line in self._text(f"Warning: {text}", 3, hanging=2)),
             *(line for step in steps for line in self._text(step, 2, hanging=27)),
             *self._text(" ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts))), prose),
             *([*gap, *body] if body else []),
             *gap,
+            *self._text(answer.questions, 4),
+            *self._text(" ".join(answer.limits), 3),
             *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),
             *self._text(" ".join([*([f"The page has {rest}."] if rest else []), *answer.closing]), 5),
             *self._text(answer.chance),
@@ -121,9 +137,25 @@ class _Layout:
         for end in self.answer.ends:
             yield from self._text(f"{end.title}: {', '.join(map(str, _largest(end.outcomes, 2)))}; {end.dead}", 2, hanging=2)
 
+    def _histories(self, events: Sequence[Moment]) -> Iterator[Line]:
+        """Yield some events in order of date, each with what becomes of it and its shares of runs."""
+        room = self.width - SHARES
+        if events:
+            yield Line(set_cell_size("Year  (~ marks a median)", room) + " before  after")
+        for one in sorted(events, key=lambda one: one.day):
+            title = f"{one.title} ({one.shift})" if one.shift else one.title
+            lines = wrap(f"{'~' * (not one.is_dated) + one.day[:4]:<6}{one.kind:<9}{_safe(title)}", room, VERDICT)
+            yield Line(f"{set_cell_size(lines[0], room)}{one.before:>7}{one.after:>7}")
+            yield from (Line(short_title(" ".join([lines[1], *map(str.strip, lines[2:])]), self.width)) for _ in lines[1:2])
+            yield from self._text(one.cause, 2, " " * VERDICT)
+
+    def _reaction(self, reaction: Reaction) -> list[Line]:
+        return self._text(f"{reaction.text} ({reaction.frequency}).", 2, hanging=2)
+
     def _change(self, change: Change) -> Iterator[Line]:
-        yield from self._text(f"{change.year:<6}{change.title}".lstrip(), 2, hanging=len(INDENT))
-        yield from self._text(f"from {_side(change.before)} to {_side(change.after)}  {change.difference}", 2, INDENT)
+        yield from self._text(
+            f"{change.title}: from {change.before.level} to {change.after.level}, {change.difference}", 3, hanging=6
+        )
         yield from self._text(change.cause, 2, INDENT)
 
 
@@ -132,7 +164,3 @@ def _member_cells(member: Member) -> tuple[str, ...]:
     shares = {one.label: f"{percentage(one.value)} %" for one in member.ballots}
     yes, no = (shares.get(ballot, "0 %" if shares else "") for ballot in ("yes", "no"))
     return short_title(_safe(member.name), LONGEST_NAME), yes, no, sends, _safe(member.reason)
-
-
-def _side(side: Side) -> str:
-    return side.level if side.share is None else f"{_bar(side.share)} {side.level:>5}"

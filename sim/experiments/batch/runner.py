@@ -12,6 +12,7 @@ import polars as pl
 
 from sim.experiments.batch.assembly import Stopped, write_summary, years_table
 from sim.experiments.batch.background import Background
+from sim.experiments.batch.council.absent_events import absent_events
 from sim.experiments.batch.council.recorded_events import common_title, council_labels, recorded_wars, state_names
 from sim.experiments.batch.council.voting_rule import voting_sentence
 from sim.experiments.batch.data_dictionary import Column
@@ -90,6 +91,8 @@ class Batch:
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
         self._labels = labels_of(start, self._measures) | {"record": dict(request.record), "own": dict(request.own)}
         self._labels["variant"] = dict(request.variant)
+        if events := request.variant.get("events"):
+            self._labels["variant"]["absent"] = absent_events(start, events, request.first_seed, request.runs)
         self._labels["fronts"] = describe_fronts(start, request.own.get("events", ()))
         self.timing = Timing()
 

@@ -1,5 +1,6 @@
 """What a variant changes, from a few pairs of runs with its parent: the short comparison that the command `batch` stores."""
 
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -7,6 +8,7 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.crisis_outcomes import shared_titles
+from sim.experiments.batch.measures import scenario_questions
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.request import FORMAT
 from sim.experiments.batch.serialisation import as_data
@@ -14,7 +16,8 @@ from sim.experiments.comparison.chain import Pair, consequences
 from sim.experiments.comparison.changes import changed_events, scenario_changes
 from sim.experiments.comparison.differences import DerivedOutcomes, RunTable, compare_runs
 from sim.experiments.comparison.findings import labels_of
-from sim.experiments.comparison.milestones import MOVED, OTHER, Milestone, MilestoneReader
+from sim.experiments.comparison.milestones import MOVED, OTHER, MilestoneReader
+from sim.experiments.comparison.story.evidence import evidence, read_pair
 from sim.experiments.sweep.worker import PointSimulator
 from sim.scenario.build import Start
 from sim.scenario.models.series import number
@@ -43,12 +46,14 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
     """
     after = scan_table(folder / "runs.parquet").head(pairs).collect()
     simulator = PointSimulator.of(parent, None, ())
+    simulator = simulator._replace(measures=(*simulator.measures, *scenario_questions(parent.scenario)))
     before = pl.concat(simulator.runs(part["seed"].to_numpy().astype(np.uint64)) for part in after.iter_slices(AT_A_TIME))
-    entries = [(one.is_ending, one._asdict()) for one in simulator.measures]
+    entries = [(one.section, one._asdict()) for one in simulator.measures]
     described = summary | {
         "scenario": {"title": parent.scenario.title.get("en") or next(iter(parent.scenario.title.values()))},
-        "measures": [entry for is_ending, entry in entries if not is_ending],
-        "endings": [entry for is_ending, entry in entries if is_ending and entry["name"] in variant.scenario.endings],
+        "measures": [entry for section, entry in entries if section == "measures"],
+        "questions": [entry for section, entry in entries if section == "questions"],
+        "endings": [entry for section, entry in entries if section == "endings" and entry["name"] in variant.scenario.endings],
     }
     # An ending that only the variant has is reached by no run of the parent.
     before = before.with_columns(**{name: False for name in after.columns if name.startswith("ending_") and name not in before})
@@ -73,18 +78,21 @@ def _written_crises(parent: Start) -> Data:
     return {name: {"kind": one.kind, "target": one.target, "peak": number(one.intensity)} for name, one in crises}
 
 
-def _counted(reader: MilestoneReader, seed: int) -> list[Milestone] | None:
-    """Return the milestones of a run that a chain counts, without what only its paths need; None if the run fails."""
-    milestones = reader.milestones(seed)
-    return milestones and [one._replace(text="", row=None) for one in milestones if one.category != OTHER]
+def _pairs(readers: Sequence[MilestoneReader], changed: Collection[str], seeds: list[int]) -> Iterator[Pair]:
+    """Yield the pairs without a failed run, with only what a chain counts and without what only its paths need."""
+    for seed in seeds:
+        first, second = (reader.chronicle(seed) for reader in readers)
+        if first is not None and second is not None:
+            pair = read_pair(seed, readers, [first, second], changed)
+            before, after = ([one._replace(text="", row=None) for one in own if one.category != OTHER] for own in pair[1:3])
+            yield pair._replace(first=before, second=after)
 
 
 def _chain(parent: Start, variant: Start, seeds: list[int]) -> Data:
     """Return the milestones that clearly differ. Tables have no governments, so both sides' chronicles are read."""
     shared, changed = shared_titles([parent, variant]), changed_events(parent.scenario, variant.scenario)
     readers = [MilestoneReader(start, shared) for start in (parent, variant)]
-    runs = ((seed, *(_counted(reader, seed) for reader in readers)) for seed in seeds)
-    pairs = [Pair(seed, first, second) for seed, first, second in runs if first is not None and second is not None]
+    pairs = [*_pairs(readers, changed, seeds)]
     chain, examined = consequences(pairs)
     entries = [as_data(one) | {"is_change": one.event in changed and one.category != MOVED} for one in chain]
-    return {"pairs": len(pairs), "examined": examined, "chain": entries}
+    return {"pairs": len(pairs), "examined": examined, "chain": entries, **evidence(pairs, readers, changed, entries)}

@@ -26,15 +26,20 @@ def stored_comparison(folder: Path) -> Data | None:
     return stored if stored and stored.get("card") == file_digest(folder / CARD) else None
 
 
-def answer_of(folder: Path, summary: Data) -> Answer:
-    """Return the answer of the finished batch in a folder, given its summary."""
+def answer_of(folder: Path, summary: Data, language: str = "en") -> Answer:
+    """Return the answer of the finished batch in a folder, given its summary. Only a comparison has another `language`."""
     own = batch_answer(summary)
     if not own.parent or (stored := stored_comparison(folder)) is None:
         return own
     from sim.experiments.comparison.answer import comparison_answers  # deferred: other batches need no comparison
+    from sim.experiments.comparison.story.translated import wording_for
 
     (other,) = stored["comparison"]["others"]
-    (answer,) = comparison_answers(stored["comparison"], stored["explanation"], {other["scenario"]: summary})
+    (answer,) = comparison_answers(
+        stored["comparison"], stored["explanation"], {other["scenario"]: summary}, wording_for(language, [folder])
+    )
+    if language != "en":
+        return answer._replace(examples=own.examples, parent=own.parent)
     parent = short_title(stored["explanation"]["titles"]["scenarios"][stored["comparison"]["first"]], PARENT_TITLE)
     part = f"; the first {other['runs']:,}" if other["runs"] < completed_runs(summary) else ","
     question = f"{own.question}{part} against “{parent}”"

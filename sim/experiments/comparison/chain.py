@@ -2,7 +2,7 @@
 
 import math
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from statistics import median_low
 from typing import NamedTuple
@@ -18,12 +18,25 @@ SAME_TIME = 45
 """Days. A milestone that is moved by less than this counts as the same in both runs of a pair."""
 
 
+class Reaction(NamedTuple):
+    """A row of a chronicle in which a state answers a deed, with ids in place of indices."""
+
+    kind: str
+    whom: str
+    subject: str
+    organisation: str
+    detail: int
+    who: str
+
+
 class Pair(NamedTuple):
-    """The milestones of one seed in both scenarios."""
+    """The milestones of one seed in both scenarios, whether any crisis, vote or force differs, and each run's reactions."""
 
     seed: int
     first: Sequence[Milestone]
     second: Sequence[Milestone]
+    is_touched: bool = True
+    reactions: Sequence[Mapping[Reaction, int]] = ({}, {})
 
 
 class Consequence(NamedTuple):

@@ -20,7 +20,7 @@ from sim.experiments.comparison.answer import comparison_answers, summaries_of
 from sim.experiments.comparison.assumptions import AssumptionCheck, Headline
 from sim.experiments.comparison.batches import ComparedBatches
 from sim.experiments.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
-from sim.experiments.comparison.changes import Change, english, scenario_changes
+from sim.experiments.comparison.changes import Change, changed_events, english, scenario_changes
 from sim.experiments.comparison.differences import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
 from sim.experiments.comparison.findings import Findings, all_findings, chain_name, labels_of
 from sim.experiments.comparison.influences import TheChange
@@ -29,6 +29,7 @@ from sim.experiments.comparison.outcome_names import CRISES, NamedOutcome
 from sim.experiments.comparison.pair_search import CONDITION
 from sim.experiments.comparison.paths import search_pair
 from sim.experiments.comparison.stored_milestones import StoredMilestones
+from sim.experiments.comparison.story.evidence import evidence, read_pair
 from sim.experiments.comparison.summary import comparison_summary
 from sim.experiments.comparison.tracing import Question, about_expression, about_milestone, trace
 from sim.experiments.sweep.worker import PointSimulator
@@ -69,11 +70,13 @@ def explain_comparison(
     for event in shared.keys() & explanation["crises"].keys():
         explanation["crises"][event]["target"] = ""  # its flag would stand for one side only
     pairs: dict[str, list[Pair]] = {name: [] for name in others}
+    known = batches.scenarios
+    changed = {name: changed_events(known[first].scenario, known[name].scenario) for name in others if {first, name} <= {*known}}
     for done, seed in enumerate(seeds if batches.starts else (), start=1):
-        baseline = readers[first].milestones(seed)
+        baseline = readers[first].chronicle(seed)
         for name in others:
-            if baseline is not None and (other := readers[name].milestones(seed)) is not None:
-                pairs[name].append(Pair(seed, baseline, other))
+            if baseline is not None and (other := readers[name].chronicle(seed)) is not None:
+                pairs[name].append(read_pair(seed, [readers[first], readers[name]], [baseline, other], changed[name]))
         progress(done, len(seeds))
     for other in comparison["others"]:
         name, stored = other["scenario"], None
@@ -84,6 +87,7 @@ def explain_comparison(
         options = _option_changes(*(read_run_metadata(batches.folders[one]) for one in (first, name)), with_overrides=False)
         change, explained = TheChange([readers[first], readers[name]], options), explanation["others"][name]
         explained |= _counted(pairs[name], stored, change)
+        explained |= evidence(pairs[name], change.readers, changed[name], explained["chain"])
         if pairs[name]:
             questions = _questions(Findings(comparison, explanation, other), batches, pairs[name], stored)
             traces = trace(change, dict(questions))

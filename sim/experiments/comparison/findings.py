@@ -1,7 +1,6 @@
 """The sentences and tables about one scenario against the baseline, shared by the terminal and the page."""
 
 from collections.abc import Mapping, Sequence
-from functools import partial
 from typing import Any, NamedTuple
 
 from sim.experiments.batch.render import rules_warning
@@ -143,17 +142,37 @@ class Findings:
         others = f"; other paths in {trace['found'] - trace['alike']}" * (trace["found"] > trace["alike"])
         return f"Path ({pairs}{others}): {THEN.join(trace['steps'])}"
 
+    def weight(self, entry: Data) -> float:
+        """Return the gravity of an item of the chain. A seat counts in the alliance, and wherever a question asks about it."""
+        asked = (name for one in self.compared.get("questions", ()) for name in one["about"])
+        return weight_of_milestone(entry, self.crises, {self.focus, *asked} if self.focus else ())
+
+    def ranked_events(self) -> list[tuple[float, Data, Outcome]]:
+        """Return the notable items of `chain` that are no part of the change, each fact once and the gravest first.
+
+        Each has its weight times its size, which is less the longer its path.
+        """
+        chain = [(entry, one) for entry, one in without_repeats(self.chain()) if not entry["is_change"] and not is_routine(entry)]
+        steps = {name: len(trace["steps"]) or UNTRACED for name, trace in self.explained.get("paths", {}).items()}
+        ranked = [(self.weight(entry) * PER_STEP ** steps.get(one.name, 0) * one.size, entry, one) for entry, one in chain]
+        return sorted((item for item in ranked if item[2].size >= NOTABLE), key=lambda item: -item[0])
+
+    def cause(self, outcome: Outcome) -> str:
+        """Return the nearest cause of a difference as a sentence, or "" if it was not traced."""
+        if not outcome.is_clear:
+            return "No clear change."
+        trace = self.explained.get("paths", {}).get(outcome.name)
+        if trace is not None and not trace["steps"]:
+            return "No cause was found."
+        return f"Why: {trace['cause']}" if trace and "cause" in trace else ""
+
     def headlines(self) -> list[Outcome]:
         """Return the gravest clear differences that were not asked about, each fact once.
 
         Those of `MISSION` mostly repeat a run's events, so they stand only where no event differs. Routine totals never do, and
         neither does the seat of a state that the change itself moves.
         """
-        chain = [(entry, one) for entry, one in without_repeats(self.chain()) if not entry["is_change"] and not is_routine(entry)]
-        steps = {name: len(trace["steps"]) or UNTRACED for name, trace in self.explained.get("paths", {}).items()}
-        notable = ((entry, one, steps.get(one.name, 0)) for entry, one in chain if one.size >= NOTABLE)
-        weight = partial(weight_of_milestone, crises=self.crises, focus=self.focus)
-        events = [(weight(entry) * PER_STEP**length, one) for entry, one, length in notable]
+        events = [(gravity / one.size, one) for gravity, _, one in self.ranked_events()]
         moves = ((entry, one) for entry, one in self.chain() if entry["category"] == MEMBERSHIP)
         seats = {f"member_{entry['key'][1]}" for entry, one in moves if one.size >= NOTABLE}
         clear = [one for one in self.outcomes if one.is_clear and one.name not in (*self.question, *seats)]

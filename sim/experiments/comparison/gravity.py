@@ -1,6 +1,6 @@
 """Rank the differences between two scenarios by their gravity and their size, so that a war comes before a mission."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 
 from sim.experiments.comparison.milestones import CRISIS, DEFEAT, EVENT, GOVERNMENT, HELP, MEMBERSHIP, MOVED
@@ -10,6 +10,8 @@ Data = Mapping[str, Any]
 WAR, TROOPS, LAND, SEAT, OTHER_CRISIS = 10.0, 7.0, 6.0, 5.0, 4.0
 ENDING, LEADER, LESSER_HELP, MEASURE, ROUTINE = 3.0, 2.5, 2.0, 1.0, 0.5
 """The weights of kinds of difference. They order an answer's rows and enter no figure."""
+ONLY_MOVED = 0.7
+"""The factor for a war that still comes, on another day."""
 PER_STEP, UNTRACED = 0.92, 8
 """The factor for each step between the change and a difference, and the steps assumed where no path was found."""
 
@@ -19,20 +21,21 @@ def crisis_key(key: Sequence[str]) -> tuple[str, ...]:
     return {HELP: tuple(key[3:]), DEFEAT: tuple(key[1:]), MOVED: (EVENT, key[1])}.get(key[0], tuple(key))
 
 
-def weight_of_milestone(entry: Data, crises: Data, focus: str = "") -> float:
+def weight_of_milestone(entry: Data, crises: Data, focus: Collection[str] = ()) -> float:
     """Return the gravity of an item of a chain.
 
-    `crises` has the `kind` and `peak` of scripted crises by event. Seats outside the organisation in `focus` count for little.
+    `crises` has the `kind` and `peak` of scripted crises by event. Seats outside the organisations in `focus` count for little.
     """
     key, category = entry["key"], entry["category"]
-    if category == CRISIS:
+    if category in (CRISIS, MOVED):
         crisis = crises.get(entry["event"], {"kind": key[1], "peak": 0.5})
-        return (WAR if crisis["kind"] == "aggression" else OTHER_CRISIS) * (0.5 + 0.5 * crisis["peak"])
+        weight = (WAR if crisis["kind"] == "aggression" else OTHER_CRISIS) * (0.5 + 0.5 * crisis["peak"])
+        return weight * (ONLY_MOVED if category == MOVED else 1.0)
     if category == HELP:
         return TROOPS if key[2] == "troops" else LESSER_HELP
     if category == GOVERNMENT:
         return LEADER if key[0] == EVENT else SEAT if key[-1] == "fall" else ROUTINE
-    if category == MEMBERSHIP and focus and key[2] != focus:
+    if category == MEMBERSHIP and focus and key[2] not in focus:
         return MEASURE
     return {DEFEAT: LAND, MEMBERSHIP: SEAT}.get(category, MEASURE)
 

@@ -92,9 +92,14 @@ class MilestoneReader:
 
     def milestones(self, seed: int) -> list[Milestone] | None:
         """Return the milestones of the run with this seed in date order, or None if it ends with an error."""
+        rows = self.chronicle(seed)
+        return None if rows is None else [*self.read(rows)]
+
+    def chronicle(self, seed: int) -> np.ndarray | None:
+        """Return the chronicle of the run with this seed, or None if it ends with an error."""
         run = Run(self.start, seed)
         rows, _ = run.finish()
-        return None if run.fault else [*self.read(rows)]
+        return None if run.fault else rows
 
     def expression(self, text: str) -> Expression | None:
         """Return a compiled expression, or None if it names something that this scenario lacks."""

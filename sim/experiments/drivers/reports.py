@@ -14,9 +14,18 @@ from sim.utils.atomic_files import write_atomically
 
 
 def write_report(
-    folder: Path, out: Path | None, note: Callable[[str], None], *, tables: Path | None, figures: Path | None, rows: Path | None
+    folder: Path,
+    out: Path | None,
+    note: Callable[[str], None],
+    *,
+    tables: Path | None,
+    figures: Path | None,
+    rows: Path | None,
+    language: str = "en",
 ) -> Path:
     """Write the page, by default into the result folder, and each export whose folder is given. Return the page's path.
+
+    `language` is that of the story of a what-if or a comparison.
 
     Raises:
         BatchError: The folder holds no finished results, or the packages for figures are missing.
@@ -24,7 +33,7 @@ def write_report(
     """
     note_results_as_input(folder)
     target = out or folder / REPORT
-    write_atomically(target, page(folder).encode())
+    write_atomically(target, page(folder, language).encode())
     record_exports(folder, [target])
     note(f"{target}: open it in a browser")
     if tables is not None:

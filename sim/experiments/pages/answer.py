@@ -10,13 +10,18 @@ from typing import Any
 from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Front, Member, Share, Side, Town
 from sim.experiments.batch.answers.words import roughly
 from sim.experiments.formatting.numbers import percentage
+from sim.experiments.pages.document import paragraph, text
 from sim.experiments.pages.front_map import draw_front, town_name
+from sim.experiments.pages.histories import two_histories
 from sim.narration.names import sentence_case
 from sim.utils.asset_paths import asset
 from sim.utils.countries.flags import TWO_LETTERS
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import ENGLISH, translate
 
 MOST_VOTERS = 7
 """The states that get a column of votes."""
+QUESTIONS = translatable(("The questions that move", "Question", "Before and after", "Difference"), context="answer")
 RASTER = re.compile(r"data:image/(png|jpeg|webp);base64,[A-Za-z0-9+/=]+")
 LETTER = 0.021
 """The share of a bar that a letter of its label needs."""
@@ -44,16 +49,6 @@ class Flags:
         return source if RASTER.fullmatch(source) else f"data:image/svg+xml;base64,{base64.b64encode(source.encode()).decode()}"
 
 
-def text(content: object) -> str:
-    """Escape a text, and keep each percentage on one line."""
-    return escape(str(content)).replace(" %", "&#160;%")
-
-
-def paragraph(css_class: str, *texts: str) -> str:
-    """Return a paragraph of some sentences, or "" if all are empty."""
-    return f'<p class="{css_class}">{text(" ".join(filter(None, texts)))}</p>' if any(texts) else ""
-
-
 def banner(answer: Answer, level: str = "h1") -> str:
     """Return the question, what was changed, and the answer in one sentence."""
     sentence = f"<{level}>{text(answer.sentence)}</{level}>"
@@ -69,20 +64,37 @@ def pictures(answer: Answer, flags: Flags) -> str:
     )
     ends = [[f"<strong>{text(one.title)}</strong>", _bar(one.outcomes), text(one.dead)] for one in answer.ends]
     note = "Runs with and without troops may also differ in other ways." if len(ends) > 1 else ""
-    changes = [_change(one, flags) for one in answer.changes]
-    has_causes = any(one.cause for one in answer.changes)
-    title, subject = ("What changes, and why", "Outcome and cause") if has_causes else ("What changes", "Outcome")
     parts = [
+        *(f'<p class="caution" lang="en"><strong>Warning:</strong> {text(one)}</p>' for one in answer.warnings),
         f'<ul class="cards">{cards}</ul>' * bool(cards),
         paragraph("lead", *answer.facts),
         *(_front(one, is_titled=bool(answer.crises)) for one in answer.fronts),
         _members(answer.members, flags),
         _section("How it ends", note, "ends", ["Runs", "Outcome", "Deaths"], ends),
         _crises(answer.crises, flags),
-        _section(title, "", "changes", [subject, "Before and after", "Difference"], changes),
+        two_histories(answer.history, flags.of, answer.language),
+        _questions_and_reactions(answer, flags),
+        paragraph("closing", answer.questions),
+        paragraph("caution", *answer.limits),
         *(paragraph("closing", one) for one in (*answer.measures, *answer.closing)),
     ]
-    return "".join(parts)
+    return "".join(parts) if answer.language == ENGLISH else f'<div lang="{escape(answer.language)}">{"".join(parts)}</div>'
+
+
+def _questions_and_reactions(answer: Answer, flags: Flags) -> str:
+    """Return the questions that move beside the reactions and the traced causes."""
+    language = answer.language
+    title, *head = (translate(one, language) for one in QUESTIONS)
+    questions = _section(title, "", "changes", head, [_change(one, flags, language) for one in answer.changes])
+    items = [(one.state, one.text, sentence_case(one.frequency)) for one in answer.reactions]
+    causes = [(one.state, one.title, one.cause) for one in answer.history if one.cause and language == ENGLISH]
+    listed = "".join(
+        f"<li>{flags.of(state)}<strong>{text(what)}</strong><small>{text(why)}</small></li>"
+        for state, what, why in items + causes
+    )
+    heading = translate("Who reacts, and why" if items else "Why it differs", language, context="answer")
+    reactions = f'<section><h2>{heading}</h2><ul class="reactions">{listed}</ul></section>' * bool(listed)
+    return f'<div class="beside">{questions}{reactions}</div>' * bool(questions or reactions)
 
 
 def _section(title: str, note: str, css_class: str, head: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
@@ -197,7 +209,7 @@ def _pie(crisis: Crisis, state: str, name: str) -> str:
     return f'<span data-name="{escape(name)}">{pie}{usual.label}<br>{percentage(usual.value)}&#160;%</span>'
 
 
-def _change(change: Change, flags: Flags) -> list[str]:
+def _change(change: Change, flags: Flags, language: str) -> list[str]:
     def side(name: str, one: Side, tone: str) -> str:
         bar = (
             ""
@@ -209,8 +221,9 @@ def _change(change: Change, flags: Flags) -> list[str]:
 
     size, bracket, interval = change.difference.partition("(")
     return [
-        _titled(flags.of(change.state), change.title, change.year, change.cause),
-        side("before", change.before, "words") + side("after", change.after, "aid"),
+        _titled(flags.of(change.state), change.title, "", change.cause),
+        side(translate("before", language, context="answer"), change.before, "words")
+        + side(translate("after", language, context="answer"), change.after, "aid"),
         f"<strong>{text(size)}</strong><small>{bracket}{text(interval)}</small>",
     ]
 

@@ -13,8 +13,8 @@ from sim.experiments.batch.layout import SCENARIO_COPY
 from sim.experiments.batch.render import blocks, classes_of, dated_appeals, headline
 from sim.experiments.formatting.charts import Point, time_series_chart
 from sim.experiments.formatting.numbers import percentage
-from sim.experiments.pages.answer import Flags, banner, membership, paragraph, pictures, text
-from sim.experiments.pages.document import document, folded, font_style, reproduction, table
+from sim.experiments.pages.answer import Flags, banner, membership, pictures
+from sim.experiments.pages.document import document, folded, font_style, paragraph, reproduction, table, text
 from sim.experiments.pages.headline import crisis_label, target_label
 from sim.rules.vocab.number_format import percent
 from sim.scenario.origin_note import MARK
@@ -62,10 +62,15 @@ def batch_page(
     runs = [(one.text, line) for one in shown if (line := watch_command(card, watched, one.seed))]
     causes = compare_command(answer.parent, world, asked, source) if answer.parent else ""
     comparison = [("To see what the change causes", causes)] * bool(causes)
-    parts = [pictures(answer, flags), "" if answer.members or answer.ends else membership(summary), next_steps(comparison + runs)]
-    parts += [folded("The scenario on its own", banner(own, "h2") + pictures(own, flags))] * (answer != own)
+    members, steps = "" if answer.members or answer.ends else membership(summary), next_steps(comparison + runs)
+    is_story = answer != own
+    parts = [
+        pictures(answer, flags),
+        *([folded("Causes, runs to watch and members", steps + members)] if is_story else [members, steps]),
+    ]
+    parts += [folded("The scenario on its own", banner(own, "h2") + pictures(own, flags))] * is_story
     parts += [*more, *batch_details(summary), reproduction([command_of(asked, AGAIN, world), *commands], [card])]
-    return document(summary["scenario"]["title"], parts, banner(answer), flags.style() + font_style())
+    return document(summary["scenario"]["title"], parts, banner(answer), flags.style() + font_style(), answer.language)
 
 
 def _names_own_crises(folder: Path) -> bool:

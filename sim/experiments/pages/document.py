@@ -15,16 +15,30 @@ from sim.utils.asset_paths import asset
 STYLE = Path(__file__).with_name("report.css")
 
 
-def document(title: str, parts: Iterable[str], header: str = "", style: str = "") -> str:
-    """Return a whole page. `parts` and `header` are markup, and without a header the title stands there."""
+def document(title: str, parts: Iterable[str], header: str = "", style: str = "", language: str = "en") -> str:
+    """Return a whole page. `parts` and `header` are markup, and without a header the title stands there.
+
+    `language` is that of the header. The parts are in English, unless they say otherwise.
+    """
+    spoken = f' lang="{escape(language)}"' * (language != "en")
     return (
         '<!doctype html>\n<html lang="en"><head><meta charset="utf-8">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'
         f"<title>{escape(title)}</title><style>{STYLE.read_text(encoding='utf-8')}{style}</style></head><body>\n"
-        f"<header><div>{header or f'<h1>{escape(title)}</h1>'}</div></header>\n<main>\n"
+        f"<header{spoken}><div>{header or f'<h1>{escape(title)}</h1>'}</div></header>\n<main>\n"
         + "\n".join(parts)
         + "\n</main></body></html>\n"
     )
+
+
+def text(content: object) -> str:
+    """Escape a text, and keep each percentage on one line."""
+    return escape(str(content)).replace(" %", "&#160;%")
+
+
+def paragraph(css_class: str, *texts: str) -> str:
+    """Return a paragraph of some sentences, or "" if all are empty."""
+    return f'<p class="{css_class}">{text(" ".join(filter(None, texts)))}</p>' if any(texts) else ""
 
 
 def font_style() -> str:

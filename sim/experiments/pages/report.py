@@ -24,6 +24,7 @@ from sim.experiments.comparison.batch_answer import answer_of
 from sim.experiments.comparison.differences import COMPARISON_DATA
 from sim.experiments.comparison.explanation import read_explanation
 from sim.experiments.comparison.findings import scenario_title
+from sim.experiments.comparison.story.translated import wording_for
 from sim.experiments.formatting.reliability_plot import drawing
 from sim.experiments.formatting.tables import Block
 from sim.experiments.pages.answer import Flags, banner, pictures
@@ -39,10 +40,11 @@ from sim.scenario.reader.discovery import MAIN_FILE
 NOTHING = "{} holds no finished batch, comparison or sweep; article4 batch, compare and sweep write one"
 
 
-def page(folder: Path) -> str:
+def page(folder: Path, language: str = "en") -> str:
     """Return the HTML report of a batch, a sweep, or a comparison with its batches and sweeps.
 
-    A hindcast stored in the folder (`article4 hindcast --report`) is shown below them, or alone.
+    A hindcast stored in the folder (`article4 hindcast --report`) is shown below them, or alone. `language` is that of the
+    story of a what-if or a comparison; all else is in English.
 
     Raises:
         BatchError: The folder holds none of these.
@@ -52,21 +54,24 @@ def page(folder: Path) -> str:
     if swept is not None:
         return document(swept["title"], [*sweep_sections(folder, table), *forecasts, _reproduction(folder, {}, [""], asked)])
     if comparison is not None:
-        return _comparison_page(folder, comparison, forecasts, asked)
+        return _comparison_page(folder, comparison, forecasts, asked, language)
     summary, card = read_summary(folder), read_run_metadata(folder)
     if summary is not None and card is not None:
-        return batch_page(folder, summary, answer_of(folder, summary), card, more=forecasts, commands=asked)
+        return batch_page(folder, summary, answer_of(folder, summary, language), card, more=forecasts, commands=asked)
     if tried is None:
         raise BatchError(NOTHING.format(folder))
     return document("The simulation against the historical record", [*forecasts, reproduction(asked, [])])
 
 
-def _comparison_page(folder: Path, comparison: dict[str, Any], forecasts: Sequence[str], asked: Sequence[str]) -> str:
+def _comparison_page(
+    folder: Path, comparison: dict[str, Any], forecasts: Sequence[str], asked: Sequence[str], language: str
+) -> str:
     """Return the page of a comparison, with the sections and commands of a hindcast."""
     names, sweeps, summaries = worlds_in(comparison), _sweeps_below(folder), summaries_of(folder, comparison)
     cards = {name: found for name in names if (found := read_run_metadata(folder / name)) is not None}
     explanation, flags = read_explanation(folder, names), Flags(summaries.values())
-    answers = comparison_answers(comparison, explanation, summaries)
+    batches = [folder / comparison.get("folders", {}).get(name, name) for name in reversed(names)]
+    answers = comparison_answers(comparison, explanation, summaries, wording_for(language, batches))
     parts = [banner(answer, "h2") * (len(answers) > 1) + pictures(answer, flags) for answer in answers]
     parts.append(next_steps([*_typical_runs(folder, explanation, cards)]))
     parts += comparison_sections(comparison, explanation, read_json(folder / STORIES_DATA) or {}, table)
@@ -77,7 +82,11 @@ def _comparison_page(folder: Path, comparison: dict[str, Any], forecasts: Sequen
         parts.append(folded(f"{scenario_title(explanation, name)}: the scenario on its own", "".join(content)))
     parts += [*forecasts, _reproduction(folder, cards, sweeps, asked, comparison)]
     return document(
-        comparison_title(comparison, explanation), parts, banner(answers[0]) * (len(answers) == 1), flags.style() + font_style()
+        comparison_title(comparison, explanation),
+        parts,
+        banner(answers[0]) * (len(answers) == 1),
+        flags.style() + font_style(),
+        language,
     )
 
 

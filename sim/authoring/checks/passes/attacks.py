@@ -1,7 +1,6 @@
 """Detect attacks that can never begin, or that the attacker cannot deliver in the size that is written."""
 
 import math
-from collections.abc import Iterator
 from datetime import date
 
 from sim.authoring.checks.context import LintContext
@@ -10,16 +9,12 @@ from sim.authoring.checks.reachability import Reachability
 from sim.rules.compiler.decorators import uncompiled
 from sim.rules.world.military.at_hand import reach_at
 from sim.rules.world.military.reach import reach_under_fire
-from sim.rules.world.parameters import PARAMETERS
+from sim.scenario.attack_obstacles import crises_of, highest_value, obstacle_of_state
 from sim.scenario.build import great_circle
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
-from sim.scenario.models.effects.crises import War, bounds_of
-from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.series import knots, value_on
-from sim.scenario.reader.document import KeyPath
 
-ATTACKS = ("aggression", "border_clash")
 LAST_FIGHTS = ("settled", "government_fallen")
 """Outcomes after which an armed group becomes a political party or the government."""
 NOTICEABLE = 0.8
@@ -42,32 +37,12 @@ def crises_that_cannot_begin(view: LintContext) -> None:
                 view.tell("crisis-cannot-begin", ("events", name, *path), message, hint, confidence=LIKELY, at_key=True)
 
 
-def crises_of(event: EventEntry) -> Iterator[tuple[KeyPath, CrisisEffect]]:
-    """Yield the crises that an event opens directly, each with its path inside the event."""
-    if event.crisis is not None:
-        yield ("crisis",), event.crisis
-    for place, effect in enumerate(event.do):
-        body = effect.body()
-        if isinstance(body, CrisisEffect | War):
-            yield ("do", place, effect.key()), body.as_crisis() if isinstance(body, War) else body
-
-
 def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date) -> str | None:
     """Return why a state cannot make this attack between two days (`sim.rules.world.queries.can_attack`), or None."""
-    scenario, name = view.scenario, attacker_of(view.scenario, crisis)
+    name = attacker_of(view.scenario, crisis)
     if view.may_change("active_military", name) or view.may_change("troops_at_home", name):
         return None
-    if crisis.kind not in ATTACKS or name not in scenario.states:
-        return None
-    state, begin, end = scenario.states[name], first.toordinal(), last.toordinal()
-    army = knots(state.active_military, scenario.span.first.toordinal())
-    days = (begin, end, *(knot.day for knot in army if begin < knot.day < end))
-    if all(value_on(army, day) <= 0 for day in days) and most_garrisoned(view, name) <= 0:
-        return f"{name} has no army"
-    is_war = crisis.kind == "aggression" or bounds_of(crisis.intensity)[1] >= _parameter(scenario, "clash_to_war")
-    if is_war and state.troops_at_home is not None and state.troops_at_home <= first:
-        return f"{name} keeps its troops at home from {state.troops_at_home}, and this is a war"
-    return None
+    return obstacle_of_state(view.scenario, crisis, first, last, most_garrisoned(view, name))
 
 
 def most_garrisoned(view: LintContext, state: str) -> float:
@@ -80,12 +55,6 @@ def most_garrisoned(view: LintContext, state: str) -> float:
             sizes = (one["troops"] for one in changes if one.get("troops") is not None)
             total += max([garrison.troops, *(size if isinstance(size, int | float) else math.inf for size in sizes)])
     return total
-
-
-def _parameter(scenario: Scenario, name: str) -> float:
-    """Return a parameter's value in this scenario, or the top of its range."""
-    given = scenario.parameters.get(name)
-    return next(one.default for one in PARAMETERS if one.name == name) if given is None else bounds_of(given)[1]
 
 
 def _of_a_group(view: LintContext, crisis: CrisisEffect, first: date, last: date) -> str | None:
@@ -123,14 +92,14 @@ def _shortfall(view: LintContext, crisis: CrisisEffect, state: str, country: str
     attacker, target = scenario.states[state], scenario.states[country]
     army, other = (value_on(knots(one.active_military, scenario.span.first.toordinal()), day) for one in (attacker, target))
     army += garrisoned
-    usual = _parameter(scenario, "army_at_front") * min(army, _parameter(scenario, "attack_odds") * other)
+    usual = highest_value(scenario, "army_at_front") * min(army, highest_value(scenario, "attack_odds") * other)
     wanted, most, cause = crisis.men or usual, army, f"{state} has an army of {army:,.0f} on that day"
     cause += ", with every garrison that it could command" if garrisoned else ""
     remedy = f"lower `men`, or raise the `active_military` of {state}"
     if country not in attacker.neighbours and state not in target.neighbours:
         ends = (math.radians(angle) for one in (attacker, target) for angle in (one.capital.latitude, one.capital.longitude))
         distance = great_circle(*ends)
-        reach = uncompiled(reach_at)(distance, _parameter(scenario, "lift_range"))
+        reach = uncompiled(reach_at)(distance, highest_value(scenario, "lift_range"))
         most *= uncompiled(reach_under_fire)(reach, attacker.great_power)
         cause += f", and no land border with {country}, which is {distance:,.0f} km away"
         remedy = (

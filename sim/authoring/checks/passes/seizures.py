@@ -6,7 +6,7 @@ from datetime import date
 
 from sim.authoring.checks.context import LintContext, conditions_of
 from sim.authoring.checks.finding import POSSIBLE
-from sim.authoring.checks.passes.attacks import crises_of
+from sim.scenario.attack_obstacles import crises_of
 from sim.scenario.geography.map_regions import lands
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import first_day_of

@@ -7,6 +7,8 @@ from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.crisis import CrisisWords
 from sim.experiments.batch.answers.front import front_of
 from sim.experiments.batch.answers.parts import Answer, Figure
+from sim.experiments.batch.answers.questions import chances, in_sentence, open_questions
+from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
 from sim.experiments.batch.council import findings
 from sim.experiments.batch.council.findings import Data
 from sim.experiments.batch.request import sampled_inputs
@@ -18,7 +20,7 @@ CRISES = {"drawn": "generated crises", "both": "with generated crises too"}
 SAMPLED = {"coding": "coded quantities sampled", "parameters": "decision weights sampled"}
 OLD_COUNTS = ("appeals", "granted_force")
 MOST_CHANGES = 2
-MOST_ENDINGS = 3
+MOST_ENDINGS = 2
 
 
 def batch_answer(summary: Data) -> Answer:
@@ -27,13 +29,15 @@ def batch_answer(summary: Data) -> Answer:
     if summary.get("first_day", "")[:4] not in title:  # a title may name only the years of interest
         title += f", from {summary['first_day'][:4]}"
     if not runs:
-        return Answer(_question(title, summary), "No run completed.")
+        return Answer(_question(title, summary), "No run completed.", warnings=[*warnings_of(summary)])
     answer = Answer(_question(title, summary), _appeals_sentence(summary), chance=chance_sentence(runs))
+    listed = chances((one["meaning"], one["value"]) for one in open_questions(summary))
+    answer = answer._replace(warnings=[*warnings_of(summary)], questions=f"In these runs, {listed}." * bool(listed))
     if not findings.has_findings(summary):
         return answer._replace(closing=[findings.ending_text(summary)])
     crises = [CrisisWords(summary, course) for course in summary["crisis_courses"]]
     own = [one for one in crises if one.course["event"] in summary.get("own", {}).get("events", ())]
-    caveats = [*filter(None, (findings.missing_text(summary), findings.nuclear_text(summary)))]
+    caveats = [*filter(None, [findings.nuclear_text(summary)])]
     answer = answer._replace(measures=findings.measure_texts(summary, with_inherited=False), closing=caveats)
     if fronts := [*map(front_of, own)]:
         answer = answer._replace(advance=fronts[0].sentence if fronts[0] else "", fronts=[*filter(None, fronts)])
@@ -41,7 +45,9 @@ def batch_answer(summary: Data) -> Answer:
         return _about_crisis(answer, own[0])
     answer = _about_world(answer, summary, crises)
     if own:
-        return answer._replace(sentence=f"{words.short_title(own[0].title)}. {own[0].sentence()}")
+        return _about_several_crises(answer, own)
+    if is_void(summary):
+        return answer._replace(sentence=VOID, changed=changed_sentence(summary["variant"]["changes"]), facts=[answer.sentence])
     if variant := summary.get("variant", {}):  # without its parent's runs, a batch cannot say what a change causes
         return (
             answer._replace(changed=changed_sentence(variant["changes"]), parent=variant["parent"])
@@ -104,6 +110,17 @@ def _about_crisis(answer: Answer, crisis: CrisisWords) -> Answer:
     )
 
 
+def _about_several_crises(answer: Answer, own: Sequence[CrisisWords]) -> Answer:
+    """Lead with the first of an author's crises, and say of each figure which of them it counts."""
+    title = words.short_title(own[0].title)
+    return answer._replace(
+        sentence=f"{title}. {own[0].sentence()}",
+        advance=f"In that war, {in_sentence(answer.advance)}" if answer.advance else "",
+        figures=[one._replace(caption=f"{one.caption}, in any crisis") for one in answer.figures],
+        figures_text=f"Counting every crisis of a run: {answer.figures_text}" if answer.figures_text else "",
+    )
+
+
 def _about_world(answer: Answer, summary: Data, crises: Sequence[CrisisWords]) -> Answer:
     examples = ([example for example in one.examples() if example.is_grave] for one in crises)
     return answer._replace(
@@ -116,15 +133,22 @@ def _about_world(answer: Answer, summary: Data, crises: Sequence[CrisisWords]) -
 
 
 def _about_invented_world(answer: Answer, summary: Data) -> Answer:
-    """Lead with the endings of a world whose record is a story, since they say what becomes of its premise."""
+    """Lead with the fate of a world whose record is a story: its first question, and its likeliest endings."""
     endings = sorted((one for one in summary.get("endings", ()) if one["value"]), key=lambda one: -one["value"])
     if len(endings) < 2 or not summary["record"] or findings.is_historical(summary):
         return answer
-    first, *others = endings[:MOST_ENDINGS]
-    rest = " and ".join(f"as “{one['meaning']}” in {percentage(one['value'])} %" for one in others)
-    sentence = f"This world ends as “{first['meaning']}” {words.in_runs(first['value'])}, {rest}."
+    first, second = endings[:MOST_ENDINGS]
+    sentence = f"This world ends as “{first['meaning']}” {words.in_runs(first['value'])}{findings.meaning_of(first)}"
+    other = f"It ends as “{second['meaning']}” in {percentage(second['value'])} %{findings.meaning_of(second)}"
     closing = [findings.ending_text(summary, with_ending=False), *answer.closing[1:]]
-    return answer._replace(sentence=sentence, facts=[answer.sentence], closing=closing, measures=findings.measure_texts(summary))
+    if not (asked := open_questions(summary)):
+        return answer._replace(sentence=sentence, facts=[other], closing=closing, measures=findings.measure_texts(summary))
+    fate, listed = (
+        f"{asked[0]['meaning']} {words.in_runs(asked[0]['value'])}.",
+        chances((one["meaning"], one["value"]) for one in asked[1:]),
+    )
+    questions = f"In these runs, {listed}." * bool(listed)
+    return answer._replace(sentence=f"{fate} {sentence}", facts=[other], closing=closing, questions=questions)
 
 
 def _council_figures(summary: Data) -> Iterator[Figure]:

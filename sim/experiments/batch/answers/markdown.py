@@ -16,6 +16,7 @@ def with_answers(document: str, answers: Iterable[Answer]) -> str:
 
 def _blocks(answer: Answer) -> Iterator[str]:
     yield f"**{for_markdown(answer.sentence)}**"
+    yield _paragraph(*answer.warnings)
     yield _paragraph(f"{answer.question}.", answer.changed, answer.figures_text, *answer.facts)
     yield _list(f"{one.step}: {one.caption} ({one.number})" for one in answer.figures if one.step)
     yield _list(
@@ -37,9 +38,13 @@ def _blocks(answer: Answer) -> Iterator[str]:
         for one in answer.crises
     )
     yield _list(
-        f"{_joined(', ', one.title, one.year)}: from {one.before.level} to {one.after.level}, {one.difference}. {one.cause}"
-        for one in answer.changes
+        f"{'about ' * (not one.is_dated)}{one.day[:4]}: {one.sentence} {one.cause}"
+        for one in sorted(answer.history[1:], key=lambda one: one.day)
     )
+    yield _list(
+        f"{one.title}: from {one.before.level} to {one.after.level}, {one.difference}. {one.cause}" for one in answer.changes
+    )
+    yield _paragraph(answer.questions, *(f"{one.text} ({one.frequency})." for one in answer.reactions), *answer.limits)
     yield _list(answer.measures)
     yield _paragraph(*answer.closing, answer.chance)
 

@@ -93,13 +93,60 @@ class Side(NamedTuple):
 class Change(NamedTuple):
     """An outcome before and after a change, with the difference and its interval in words."""
 
-    year: str
     title: str
     state: str
     before: Side
     after: Side
     difference: str
     cause: str
+    is_in_history: bool = False
+    """Whether an event of the two histories says the same."""
+
+
+class Moment(NamedTuple):
+    """An event of two histories.
+
+    Attributes:
+        kind: `change` for the change itself, or `gone`, `rarer`, `new`, `likelier`, `sooner`, `later` or `stays`.
+        label: That kind in words, with its share of runs.
+        title: What happens.
+        state: The state whose flag it has.
+        day: Its median date.
+        is_dated: Whether it has that date in every run.
+        before: Its share of runs without the change, if that is known.
+        after: Its share with the change.
+        name: Its name among the differences.
+        about: The id of its scripted event, or the other parts of its key.
+        was_day: The recorded date of a moved event, or of the one that the change displaces.
+        was_title: The title of the latter.
+        shift: How far it has moved, in words.
+        sentence: All of this as a sentence.
+        cause: Why it differs, if that was traced.
+    """
+
+    kind: str
+    label: str
+    title: str
+    state: str
+    day: str
+    is_dated: bool
+    before: str
+    after: str
+    name: str = ""
+    about: tuple[str, ...] = ()
+    was_day: str = ""
+    was_title: str = ""
+    shift: str = ""
+    sentence: str = ""
+    cause: str = ""
+
+
+class Reaction(NamedTuple):
+    """What a state does about a change and why, with its share of runs in words."""
+
+    state: str
+    text: str
+    frequency: str
 
 
 class Example(NamedTuple):
@@ -124,7 +171,7 @@ class Answer(NamedTuple):
         crises: A world's main crises, gravest first.
         members: The states in an added crisis, those that matter most first.
         ends: How an added crisis ends.
-        changes: What differs in a comparison, gravest first.
+        changes: The outcomes that a comparison was asked for, and the world's questions that move.
         measures: The author's own measures.
         closing: Sentences on the last day, and caveats.
         chance: What the figures owe to chance.
@@ -132,6 +179,12 @@ class Answer(NamedTuple):
         parent: The scenario to compare with, if only a comparison can show what changes.
         advance: How far the attacker gets in the war that `sentence` is about.
         fronts: The fronts of the added wars.
+        warnings: How the runs differ from what the author wrote, with cause and remedy.
+        history: The events of a comparison: the change, those that differ, gravest first, and some that stay.
+        reactions: Who reacts to the change.
+        questions: The world's open questions as one sentence; in a comparison, those that do not move.
+        limits: What the model cannot tell about the change.
+        language: The language of the texts. Warnings and causes are always in English.
     """
 
     question: str
@@ -151,3 +204,9 @@ class Answer(NamedTuple):
     parent: str = ""
     advance: str = ""
     fronts: Sequence[Front] = ()
+    warnings: Sequence[str] = ()
+    history: Sequence[Moment] = ()
+    reactions: Sequence[Reaction] = ()
+    questions: str = ""
+    limits: Sequence[str] = ()
+    language: str = "en"

@@ -134,8 +134,13 @@ def ending_text(summary: Data, with_ending: bool = True) -> str:
             text += f"; {state} {ESTRANGEMENTS[entry['status']]} in {percentage(entry['value'])} % of runs"
     ending = max(summary.get("endings", ()), key=lambda entry: entry["value"], default=None)
     if with_ending and ending and ending["value"]:
-        text += f". Likeliest ending: “{ending['meaning']}” ({percentage(ending['value'])} %)"
+        return f"{text}. Likeliest ending: “{ending['meaning']}” ({percentage(ending['value'])} %){meaning_of(ending)}"
     return f"{text}."
+
+
+def meaning_of(ending: Data) -> str:
+    """Return the end of a sentence that names an ending: what it means, if the results say."""
+    return f": {ending['explanation']}" if ending.get("explanation") else "."
 
 
 def measure_texts(summary: Data, with_inherited: bool = True) -> list[str]:

@@ -10,7 +10,10 @@ from sim.narration.event_labels import describe_change
 from sim.scenario.load import LoadedScenario
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.merging.voting import AMENDMENT
+from sim.scenario.models.schema import Scenario
 from sim.scenario.own_entries import written_paths
+from sim.scenario.reader.discovery import shipped_id
+from sim.scenario.skipped_entries import skipped_entries
 
 Data = dict[str, Any]
 MOST_STATES = 2
@@ -19,7 +22,10 @@ SETTINGS = {"states": "the data of states", "pairs": "relations", "organisations
 
 
 def describe_variant(loaded: LoadedScenario) -> Data:
-    """Return a variant's `parent`, its `changes` in words, their `states`, and the days `since` and `until`; {} for a world."""
+    """Return a variant's `parent`, its `changes` in words, their `states`, and the days `since` and `until`; {} for a world.
+
+    `events` are those that an author expects to happen, and `skipped` has a sentence for each entry that the runs ignore.
+    """
     written, scenario = loaded.written, loaded.scenario
     own = written.origins[()][0].data
     if not written.variants or not (parents := own.get("extends")):
@@ -34,15 +40,22 @@ def describe_variant(loaded: LoadedScenario) -> Data:
     effects = (written.value(("events", name, "do")) for name in events)
     named = [mention.word for node in effects for mention in mentions_in(node, ("events", "", "do"))]
     named += [state for state in scenario.states if ("states", state) in paths]
+    is_shipped = not loaded.overrides and loaded.file is not None and shipped_id(loaded.file) is not None
     days = [day for name in events if (day := scenario.events[name].at)]
     return {
         "parent": parents if isinstance(parents, str) else parents[0],
         "changes": changes,
+        "events": [] if is_shipped else [name for name in events if name not in written.never and not _is_off(scenario, name)],
+        "skipped": skipped_entries(loaded),
         "since": max(min(days, default=scenario.first_day), scenario.first_day).isoformat(),
         "until": scenario.span.last.isoformat(),
         "members": [*scenario.organisations[scenario.focus].members],
         "states": [state for state in dict.fromkeys(named) if state in scenario.states][:MOST_STATES],
     }
+
+
+def _is_off(scenario: Scenario, event: str) -> bool:
+    return str(scenario.events[event].requires).lower() == "false"
 
 
 def count_fortunes(folder: Path, variant: Data) -> dict[str, Data]:

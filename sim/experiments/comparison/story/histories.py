@@ -14,7 +14,7 @@ from sim.experiments.comparison.outcomes import NOTABLE, SHARE, Outcome
 from sim.experiments.comparison.story.wording import RECORDED, Wording
 from sim.experiments.formatting.numbers import percentage
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
-from sim.utils.language.messages import translatable
+from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import translate, translate_plural
 
 Data = Mapping[str, Any]
@@ -29,6 +29,7 @@ LABELS = translatable({
     "change": "Your change", "gone": "Gone in {share}", "rarer": "Rarer: {share}", "new": "New in {share}",
     "likelier": "Likelier: {share}", "sooner": "Sooner in {share}", "later": "Later in {share}", "stays": "Stays in {share}",
 }, context="answer")  # fmt: skip
+COUNTED = Message("{title}, {after} times in an average run instead of {before}.", context="answer")
 SHIFTS = translatable({"sooner": "{time} sooner", "later": "{time} later"}, context="answer")
 
 
@@ -53,6 +54,8 @@ class Histories:
             if gravity < LEAST_GRAVITY or self._is_trivia(entry, outcome):
                 continue
             is_moved = entry["category"] == MOVED
+            if entry["category"] in (CRISIS, MOVED) and any(one.about == crisis_key(entry["key"])[1:] for _, one in found):
+                continue  # a war that is both rarer and later has one column
             if columns + is_moved < MOST_CHANGED and (not is_moved or (outcome.value > 0 and moved < MOST_MOVED)):
                 found.append((gravity, self._moved(entry, outcome) if is_moved else self._differing(entry, outcome)))
                 moved, columns = moved + is_moved, columns + 1 + is_moved
@@ -60,14 +63,14 @@ class Histories:
 
     def _is_trivia(self, entry: Data, outcome: Outcome) -> bool:
         """Return whether a difference is only a count, a lesser seat, or a ruler whose absence follows from another."""
-        is_war = entry["key"][:2] == [CRISIS, "aggression"] or tuple(entry["key"][:2]) == (CRISIS, "aggression")
+        is_war = tuple(entry["key"][:2]) == (CRISIS, "aggression")
         is_succession = entry["category"] == GOVERNMENT and entry["key"][0] == EVENT
         return (outcome.unit != SHARE and not is_war) or is_succession or self.findings.weight(entry) < LESSER_HELP
 
     def complete(self, changed: Collection[Moment]) -> list[Moment]:
         """Return the change, the events that differ, and the gravest of those that stay."""
         room = MOST_COLUMNS - 1 - sum(1 + (one.kind in SHIFTS) for one in changed)
-        return [self._change(), *changed, *[*self._staying()][: min(room, 3)]]
+        return [self.change(), *changed, *[*self._staying()][: min(room, 3)]]
 
     def _differing(self, entry: Data, outcome: Outcome) -> Moment:
         if outcome.value < 0:
@@ -88,8 +91,7 @@ class Histories:
         language, how = self.wording.language, self.wording.instead(outcome.first, outcome.second)
         if outcome.unit != SHARE:
             before, after = outcome.level(outcome.first), outcome.level(outcome.second)
-            text = translatable("{title}: {after} times in an average run instead of {before}.", context="answer")
-            return translate(text, language, title=title, before=before, after=after)
+            return translate(COUNTED, language, title=title, before=before, after=after)
         if entry["category"] in (HELP, DEFEAT):
             clause, _, crisis = title.partition(": ")
             return f"{clause} {how} ({crisis})."
@@ -107,10 +109,14 @@ class Histories:
             time = translate_plural("{n} year", "{n} years", round(years), language, context="answer")
         shift, share = translate(SHIFTS[kind], language, time=time), outcome.level(outcome.second)
         how = self.wording.in_runs(outcome.second)
-        sentence = translate("“{title}” comes about {shift} {how}.", language, context="answer", title=title, shift=shift, how=how)
+        sentence = translate(
+            "“{title}” comes about {shift} {how}.", language, context="answer", title=title, shift=shift, how=how
+        )
         label, state = translate(LABELS[kind], language, share=share), self._state(crisis_key(entry["key"]))
         moment = Moment(kind, label, title, state, entry["date"], False, outcome.level(outcome.first), share, outcome.name)
-        return moment._replace(was_day=recorded, shift=shift, sentence=sentence, cause=self.findings.cause(outcome))
+        return moment._replace(
+            about=(entry["key"][1],), was_day=recorded, shift=shift, sentence=sentence, cause=self.findings.cause(outcome)
+        )
 
     def _state(self, key: tuple[str, ...]) -> str:
         if key[0] == EVENT:
@@ -133,17 +139,23 @@ class Histories:
             language, how = self.wording.language, self.wording.in_runs(share)
             is_dated = name in self.after.get("variant", {}).get("wars", ()) or name in asked
             label = translate(LABELS["stays"], language, share=level)
-            moment = Moment("stays", label, title, total["target"], total["date"], is_dated, "", level, f"{EVENT}/{name}", (name,))
-            yield moment._replace(sentence=translate("“{title}” still happens {how}.", language, context="answer", title=title, how=how))
+            moment = Moment(
+                "stays", label, title, total["target"], total["date"], is_dated, "", level, f"{EVENT}/{name}", (name,)
+            )
+            yield moment._replace(
+                sentence=translate("“{title}” still happens {how}.", language, context="answer", title=title, how=how)
+            )
 
-    def _change(self) -> Moment:
+    def change(self) -> Moment:
         """Return the first change, with the recorded event that it displaces."""
         first = next(iter(self.findings.explained["changes"]), {"text": self.findings.title, "path": ""})
         title = re.sub(r"^(Added( \(.*?\))?|Changed): ", "", first["text"])
         if first["text"].startswith("Added") and first["path"].startswith("events."):
             title = self.wording.text("events", first["path"].removeprefix("events."), title)
         label = translate(LABELS["change"], self.wording.language)
-        moment = Moment("change", label, title, next(iter(self.states), ""), self.since, True, "", "", sentence=f"{label}: {title}.")
+        moment = Moment(
+            "change", label, title, next(iter(self.states), ""), self.since, True, "", "", sentence=f"{label}: {title}."
+        )
         for entry, outcome in self.findings.chain():
             is_near = abs((date.fromisoformat(entry["date"]) - date.fromisoformat(self.since)).days) <= SAME_TIME
             is_displaced = entry["is_change"] or (entry["category"] == GOVERNMENT and is_near)

@@ -1,0 +1,52 @@
+"""A world's questions before and after a change: those that move, and those that do not."""
+
+from collections.abc import Mapping
+from typing import Any, NamedTuple
+
+from sim.experiments.batch.answers.questions import is_open
+from sim.experiments.batch.measures import QUESTION
+from sim.experiments.comparison.findings import Findings
+from sim.experiments.comparison.milestones import MEMBERSHIP
+from sim.experiments.comparison.outcomes import NOTABLE, SHARE, Outcome
+from sim.experiments.comparison.story.wording import Wording
+
+Data = Mapping[str, Any]
+TOO_FAR_APART = 0.15
+"""The difference from which a question is not "as before", even if chance may explain it."""
+
+
+class Question(NamedTuple):
+    """A compared question, as an outcome with the ids that it is about and the state whose flag it has."""
+
+    outcome: Outcome
+    about: frozenset[str]
+    state: str
+    share: float
+    """Its share of all of the scenario's runs, of which the pairs may be only a part."""
+    is_premise: bool
+    """Whether the change itself decides it, so that it is no news."""
+
+    @property
+    def moves(self) -> bool:
+        """Whether it needs a row of its own."""
+        return self.outcome.size >= (NOTABLE if self.outcome.is_clear else TOO_FAR_APART)
+
+    @property
+    def is_news(self) -> bool:
+        """Whether it may be a headline."""
+        return self.moves and self.outcome.is_clear and not self.is_premise
+
+
+def compared_questions(findings: Findings, after: Data, wording: Wording, since: str) -> list[Question]:
+    """Return the questions that move, or are still open on the day `since`, in the world's order. `after` is the summary."""
+    own = [entry for entry, _ in findings.chain() if entry["is_change"]]
+    premises = [{*entry["key"][1:3]} if entry["category"] == MEMBERSHIP else {entry["event"]} for entry in own]
+    shares, found = {one["name"]: one["value"] for one in after.get("questions", ())}, []
+    for entry in (one for one in findings.compared.get("questions", ()) if one["value"] is not None):
+        name, about = entry["name"], frozenset(entry["about"])
+        outcome = Outcome.of(wording.text("questions", name, entry["meaning"]), SHARE, entry, name=QUESTION + name)
+        question = Question(
+            outcome, about, entry["state"], shares.get(name, outcome.second), any(one <= about for one in premises)
+        )
+        found += [question] * (question.moves or is_open(entry, since))
+    return found

@@ -1,0 +1,160 @@
+"""Tell what a change brings about: a headline, two histories, the world's questions, the reactions and the limits."""
+
+import re
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from sim.experiments.batch.answers.parts import Change, Moment, Reaction, Side
+from sim.experiments.batch.answers.questions import chances, in_sentence
+from sim.experiments.comparison.findings import Findings
+from sim.experiments.comparison.gravity import WAR
+from sim.experiments.comparison.outcomes import Outcome
+from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
+from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR
+from sim.experiments.comparison.story.questions import compared_questions
+from sim.experiments.comparison.story.wording import Wording
+from sim.experiments.formatting.numbers import percentage
+from sim.narration.names import sentence_case
+from sim.utils.language.translation import ENGLISH, format_number, translate
+
+Data = Mapping[str, Any]
+UNREAD = 0.1
+"""The share of pairs with any other crisis, vote or force below which nothing depends on a change. Shares between a twentieth
+and a half are rare: a change that a rule reads usually alters a vote or a fight in nearly every pair."""
+LATER_QUESTION = 0.95
+"""The factor on a question's gravity for each one that its world lists before it."""
+HEADLINE = 150
+"""The characters up to which a headline takes a second finding."""
+MOST_REACTIONS, MOST_LIMITS = 4, 2
+
+
+def interval_words(outcome: Outcome) -> str:
+    """Return a difference with its interval, such as "+96 points (+94 to +97)"."""
+    return re.sub(r"\[(\S+), (\S+)\]", r"(\1 to \2)", outcome.difference())
+
+
+class Story:
+    """The story of one scenario against the baseline.
+
+    Args:
+        findings: Their differences.
+        after: The scenario's summary, or {} if it is gone.
+        wording: The language.
+    """
+
+    def __init__(self, findings: Findings, after: Data, wording: Wording) -> None:
+        self.findings, self.after, self.wording, self.language = findings, after, wording, wording.language
+        since = self._day_of_change()
+        self.histories = Histories(findings, after, wording, since)
+        self.events = self.histories.changed()
+        self.questions = compared_questions(findings, after, wording, since)
+        self.has_news = bool(self.events) or any(one.is_news for one in self.questions)
+        touched = findings.explained.get("touched")
+        self.is_unread = not self.has_news and touched is not None and touched < UNREAD and bool(findings.explained["changes"])
+        self.is_declined = self.is_unread or any(one["code"] == NUCLEAR for one in findings.explained.get("limits", ()))
+
+    def _day_of_change(self) -> str:
+        """Return the first day that the change names, or else that of the scenario's own change, or its first."""
+        texts = (one["text"] for one in self.findings.explained["changes"])
+        days = [found[1] for text in texts if (found := re.match(r"(?:Added|Removed) \((\d{4}-\d\d-\d\d)\)", text))]
+        first = self.after.get("first_day") or min((entry["date"] for entry, _ in self.findings.chain()), default="0001-01-01")
+        return max(first, min(days, default=self.after.get("variant", {}).get("since", first)))
+
+    def moments(self) -> list[Moment]:
+        """Return the columns of the two histories. There are none if no event differs, or the model cannot tell."""
+        return self.histories.complete([one for _, one in self.events]) if self.events and not self.is_declined else []
+
+    def headline(self) -> str:
+        """Return the gravest news and the gravest thing that stays, or why the model cannot tell, or "" if neither applies."""
+        if self.is_unread:
+            return translate(
+                "The model cannot tell: the paired runs are almost identical, because nothing in them depends on this change. "
+                "That is its limit, not a finding.",
+                self.language,
+                context="answer",
+            )
+        if self.is_declined:
+            return translate(LIMITS[NUCLEAR], self.language)
+        first, *others = [*self._news()] or [""]
+        second = others[0] if others and len(first + others[0]) <= HEADLINE else ""
+        return " ".join(filter(None, (first, second, self._still()))) if first else ""
+
+    def _news(self) -> Iterator[str]:
+        """Yield a sentence for each question and event that differs, the gravest first, and each subject once."""
+        news, told = [], set[str]()
+        for place, one in enumerate(self.questions):
+            if one.is_news:
+                sentence = f"{one.outcome.title} {self.wording.instead(one.outcome.first, one.outcome.second)}."
+                news.append((WAR * LATER_QUESTION**place * one.outcome.size, sentence))
+                told |= one.about
+        news += [(gravity, one.sentence) for gravity, one in self.events if one.shift or one.about[0] not in told]
+        return (sentence for _, sentence in sorted(news, key=lambda item: -item[0]))
+
+    def _still(self) -> str:
+        """Return that the gravest recorded crisis comes all the same, if the change is about a state that could alter it."""
+        leader = self.after.get("councils", {}).get(self.after.get("focus"), {}).get("leader")
+        wars = self.after.get("variant", {}).get("wars", {})
+        for one in self.questions:
+            if (
+                not one.moves
+                and one.share >= NEARLY_ALWAYS
+                and one.about & {*wars}
+                and {one.state, leader} & {*self.histories.states}
+            ):
+                statement = in_sentence(one.outcome.title)
+                return translate("Still, {statement}.", self.language, context="answer", statement=statement)
+        return ""
+
+    def quiet_headline(self) -> str:
+        """Return the headline for a change without grave consequences, which says whether any rule has read it."""
+        pairs, touched = format_number(self.findings.runs, self.language), self.findings.explained.get("touched", 0.0)
+        if not self.findings.explained["changes"] and not any(one.is_clear for one in self.findings.outcomes):
+            return translate("Nothing changes clearly in {pairs} pairs of runs.", self.language, context="answer", pairs=pairs)
+        text = translate(
+            "No other war, government or seat differs clearly in {pairs} pairs of runs.",
+            self.language,
+            context="answer",
+            pairs=pairs,
+        )
+        read = translate(
+            "The model does read this change: it alters a vote, a force or a crisis in {share} % of them.",
+            self.language,
+            context="answer",
+            share=percentage(touched),
+        )
+        return f"{text} {read}" if touched >= UNREAD else text
+
+    def rows(self) -> Iterator[Change]:
+        """Yield the questions that move."""
+        told = {name for one in self.moments() if one.kind not in ("change", "stays") for name in one.about[:1]}
+        for one in (one for one in self.questions if one.moves):
+            before, after = (Side(one.outcome.level(value), value) for value in (one.outcome.first, one.outcome.second))
+            doubt = "" if one.outcome.is_clear else translate("No clear change.", self.language, context="answer")
+            difference = interval_words(one.outcome)
+            if self.language != ENGLISH and (parts := re.fullmatch(r"(\S+) points \((\S+) to (\S+)\)", difference)):
+                size, low, high = parts.groups()
+                difference = translate(
+                    "{size} points ({low} to {high})", self.language, context="answer", size=size, low=low, high=high
+                )
+            yield Change(one.outcome.title, one.state, before, after, difference, doubt, is_in_history=bool(told & one.about))
+
+    def settled(self) -> str:
+        """Return the questions that do not move as one sentence, or "" if there are none."""
+        listed = chances((one.outcome.title, one.share) for one in self.questions if not one.moves)
+        if not listed:
+            return ""
+        if self.is_declined:
+            return translate("Not tested, and so as before: {listed}.", self.language, context="answer", listed=listed)
+        return translate("As before: {listed}.", self.language, context="answer", listed=listed)
+
+    def reactions(self) -> Iterator[Reaction]:
+        """Yield the usual reactions to what the change brings, the commonest first."""
+        for one in () if self.is_declined else self.findings.explained.get("reactions", ())[:MOST_REACTIONS]:
+            yield Reaction(one["who"][0], sentence_case(self.wording.reaction(one)), self.wording.in_runs(one["share"]))
+
+    def limits(self) -> Iterator[str]:
+        """Yield the limits of the model that bear on this change, apart from one that is the headline."""
+        for one in [one for one in self.findings.explained.get("limits", ()) if one["code"] != NUCLEAR][:MOST_LIMITS]:
+            name = self.wording.text("organisations" if one["code"] == "alliance" else "states", one["id"], one["name"])
+            name = one["id"] if one["code"] == "alliance" and one["id"].isupper() and self.language == ENGLISH else name
+            yield sentence_case(translate(LIMITS[one["code"]], self.language, name=name))
