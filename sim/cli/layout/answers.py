@@ -31,16 +31,18 @@ class Line(NamedTuple):
 def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> list[Line]:
     """Return the fullest layout of an answer that fits in `height` lines of `WIDTH`. A narrower screen gets the same content."""
     rows, measures = (
-        max(len(answer.crises), len(answer.members), len(answer.changes), len(_events(answer)), 1),
+        max(len(answer.crises), len(answer.members), len(answer.changes), len(_events(answer)), 3 * len(answer.reactions) - 2, 1),
         len(answer.measures),
     )
     fewest = max(min(rows, FEWEST_ROWS), sum(one.is_own for one in answer.crises))
-    gaps = (True, False) if answer.members else (True,)  # a member takes only the line that a gap does
+    gaps = (True, False) if answer.members or answer.history else (True,)  # such a row takes only the line that a gap does
     cuts = [(most, measures, has_gaps) for most in range(rows, fewest - 1, -1) for has_gaps in gaps]
     cuts += [(fewest, most, False) for most in range(measures, min(measures, 1) - 1, -1)]
     cuts += [(most, min(measures, 1), False) for most in range(fewest - 1, -1, -1)]
-    cut = next((cut for cut in cuts if len(_Layout(answer, WIDTH).lines(*cut)) <= height), cuts[-1])
-    return _Layout(answer, min(width, WIDTH)).lines(*cut)
+    brief = answer._replace(ending="")  # it gives way before the few gravest events do
+    layouts = [(answer, cut) for cut in cuts if cut[0] > fewest or cut[0] == rows] + [(brief, cut) for cut in cuts]
+    shown, cut = next((one for one in layouts if len(_Layout(one[0], WIDTH).lines(*one[1])) <= height), layouts[-1])
+    return _Layout(shown, min(width, WIDTH)).lines(*cut)
 
 
 def _events(answer: Answer) -> list[Moment]:
@@ -73,10 +75,13 @@ class _Layout:
         steps = [f"{one.step:<8}{_bar(one.share)} {one.number:>6}  {one.caption}" for one in answer.figures if one.step]
         body = [*self._members(rows), *self._ends()]
         body += [line for one in sorted(answer.crises[:rows], key=lambda one: one.day) for line in self._crisis(one)]
-        events, changes = _events(answer), [one for one in answer.changes if not one.is_in_history]
-        body += [*self._histories(events[:rows]), *(line for one in changes[:rows] for line in self._change(one))]
-        body += [line for one in answer.reactions[: (rows + 1) // 3] for line in self._reaction(one)]
-        more = {"more change": len(events[rows:]) + len(changes[rows:]), "more measure": len(answer.measures[measures:])}
+        events = _events(answer)
+        changes = [one for one in answer.changes if {*one.told_by}.isdisjoint(event.name for event in events[:rows])]
+        reactions = [one for one in answer.reactions if one.text not in answer.sentence]
+        shown = changes[: max(rows, FEWEST_ROWS)]
+        body += [*self._histories(events[:rows]), *(line for one in shown for line in self._change(one))]
+        body += [line for one in reactions[: (rows + 2) // 3] for line in self._reaction(one)]
+        more = {"more change": len(events[rows:]) + len(changes) - len(shown), "more measure": len(answer.measures[measures:])}
         more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
         more["more warning"] = len(answer.warnings[MOST_WARNINGS:])
         rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
@@ -94,7 +99,9 @@ class _Layout:
             *self._text(answer.questions, 4),
             *self._text(" ".join(answer.limits), 3),
             *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),
-            *self._text(" ".join([*([f"The page has {rest}."] if rest else []), *answer.closing]), 5),
+            *self._text(
+                " ".join([*([f"The page has {rest}."] if rest else []), *filter(None, [answer.ending]), *answer.closing]), 5
+            ),
             *self._text(answer.chance),
         ]
 

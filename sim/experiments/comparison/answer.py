@@ -88,6 +88,7 @@ class _Comparison:
             reactions=[*story.reactions()],
             questions=story.settled(),
             limits=[*story.limits()],
+            ending="" if findings.asked or story.is_declined else self._ending(),
             language=self.language,
         )
 
@@ -138,26 +139,23 @@ class _Comparison:
                 if shares.get("troops_promised", 0.0) >= NOTABLE:
                     yield f"After the change, an alliance's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
 
-    def _last_day(self) -> Iterator[str]:
-        """Yield a change in the number of members, and the likeliest ending, unless the user has asked something else."""
-        if self.findings.asked or self.story.is_declined:
-            return
-        known, language = {one.name: one for one in self.findings.outcomes}, self.language
-        if (members := known.get("members_end")) is not None and members.is_clear and abs(members.value) >= HALF_A_MEMBER:
-            before, after = (
-                format_number(value, language, int(round(value, 1) % 1 > 0)) for value in (members.first, members.second)
-            )
+    def _members(self) -> Iterator[str]:
+        """Yield a clear change in the number of members at the end."""
+        members, language = next((one for one in self.findings.outcomes if one.name == "members_end"), None), self.language
+        if members is not None and members.is_clear and abs(members.value) >= HALF_A_MEMBER:
+            before, after = (format_number(one, language, int(round(one, 1) % 1 > 0)) for one in (members.first, members.second))
             called = self.after.get("councils", {}).get(self.after.get("focus"), {}).get("names", {"": "the alliance"})
             alliance = sentence_case([*called.values()][-1])  # the rows above may be about another organisation
             yield translate(MEMBERS, language, alliance=alliance, before=before, after=after).replace(" 1 members", " 1 member")
-        endings = (one for one in self.findings.compared.get("endings", ()) if one["second"])
-        if ending := max(endings, key=lambda one: one["second"], default=None):
-            (title, meaning), (before, after) = (
-                self.wording.ending(ending),
-                (percentage(ending[side]) for side in ("first", "second")),
-            )
-            text = translate(LIKELIEST, language, title=title, before=before, after=after)
-            yield f"{text}: {meaning}" if meaning else f"{text}."
+
+    def _ending(self) -> str:
+        """Return the likeliest ending with what it means, if it is clearly likelier or rarer than before, by ten points."""
+        ending = max(self.findings.compared.get("endings", ()), key=lambda one: one["second"] or 0.0, default=None)
+        if ending is None or not ending["second"] or not Outcome.of("", SHARE, ending).is_clear or abs(ending["value"]) < 0.1:
+            return ""
+        (title, meaning), before, after = self.wording.ending(ending), percentage(ending["first"]), percentage(ending["second"])
+        text = translate(LIKELIEST, self.language, title=title, before=before, after=after)
+        return f"{text}. {meaning}".rstrip()
 
     def _refusal_before(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         """If the first outcome is the grant of troops in a crisis, yield who stood in its way, and who came all the same."""
@@ -215,8 +213,9 @@ class _Comparison:
 
     def _closing(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         findings, names = self.findings, {one.name for one in outcomes}
-        yield from self._last_day()
-        if any(one.get("runs_with", {}).get("nuclear_powers_fight") for one in (self.before, self.after)):
+        yield from () if findings.asked or self.story.is_declined else self._members()
+        fights = [one.get("runs_with", {}).get("nuclear_powers_fight", 0) for one in (self.before, self.after)]
+        if fights[0] != fights[1] and self.story.moments():
             yield translate(NUCLEAR_WAR, self.language)
         if self.language != ENGLISH:  # the rest is about the English tables below
             return

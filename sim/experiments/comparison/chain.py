@@ -57,6 +57,8 @@ class Consequence(NamedTuple):
     high: float
     pairs: int
     """The number of pairs of runs that it was counted in."""
+    shares: tuple[float, float] | None = None
+    """For a `mean`, the shares of the runs of both scenarios in which it happens at all."""
 
 
 class Tally(NamedTuple):
@@ -120,7 +122,8 @@ def _tested(tally: Tally) -> tuple[Consequence, float] | None:
     difference = (paired_shares if is_share else paired_difference)(first, second)
     label = (example.key, str(date.fromordinal(example.day)), example.category, example.title, example.event)
     numbers = (float(first.mean()), float(second.mean()), difference.value, difference.low, difference.high, len(first))
-    return Consequence(*label, "share" if is_share else "mean", *numbers), sign_test(more, fewer)
+    shares = None if is_share else (float((first > 0).mean()), float((second > 0).mean()))
+    return Consequence(*label, "share" if is_share else "mean", *numbers, shares), sign_test(more, fewer)
 
 
 def sign_test(more: int, fewer: int) -> float:

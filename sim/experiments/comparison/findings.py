@@ -5,6 +5,7 @@ from typing import Any, NamedTuple
 
 from sim.experiments.batch.render import rules_warning
 from sim.experiments.comparison.gravity import (
+    MINOR,
     PER_STEP,
     ROUTINE,
     UNTRACED,
@@ -31,6 +32,7 @@ Data = Mapping[str, Any]
 Entry = tuple[Data, Outcome]
 """A milestone that clearly differs, as stored and as an outcome."""
 MAIN_RESULTS = 6
+WIDELY = 0.2
 THE_CHANGE = " (part of the change)"
 BEFORE_AFTER = ("before", "after", "difference")
 THEN = " > "
@@ -145,7 +147,8 @@ class Findings:
     def weight(self, entry: Data) -> float:
         """Return the gravity of an item of the chain. A seat counts in the alliance, and wherever a question asks about it."""
         asked = (name for one in self.compared.get("questions", ()) for name in one["about"])
-        return weight_of_milestone(entry, self.crises, {self.focus, *asked} if self.focus else ())
+        weight = weight_of_milestone(entry, self.crises, {self.focus, *asked} if self.focus else ())
+        return weight * (MINOR if entry["event"] in self.explained.get("minor", ()) else 1.0)
 
     def ranked_events(self) -> list[tuple[float, Data, Outcome]]:
         """Return the notable items of `chain` that are no part of the change, each fact once and the gravest first.
@@ -153,13 +156,14 @@ class Findings:
         Each has its weight times its size, which is less the longer its path.
         """
         chain = [(entry, one) for entry, one in without_repeats(self.chain()) if not entry["is_change"] and not is_routine(entry)]
+        chain = [(entry, _as_share(entry, one)) for entry, one in chain]
         steps = {name: len(trace["steps"]) or UNTRACED for name, trace in self.explained.get("paths", {}).items()}
         ranked = [(self.weight(entry) * PER_STEP ** steps.get(one.name, 0) * one.size, entry, one) for entry, one in chain]
         return sorted((item for item in ranked if item[2].size >= NOTABLE), key=lambda item: -item[0])
 
     def cause(self, outcome: Outcome) -> str:
         """Return the nearest cause of a difference as a sentence, or "" if it was not traced."""
-        if not outcome.is_clear:
+        if outcome.low is not None and not outcome.is_clear:
             return "No clear change."
         trace = self.explained.get("paths", {}).get(outcome.name)
         if trace is not None and not trace["steps"]:
@@ -172,7 +176,8 @@ class Findings:
         Those of `MISSION` mostly repeat a run's events, so they stand only where no event differs. Routine totals never do, and
         neither does the seat of a state that the change itself moves.
         """
-        events = [(gravity / one.size, one) for gravity, _, one in self.ranked_events()]
+        counted = {one.name: one for _, one in self.chain()}
+        events = [(gravity / counted[one.name].size, counted[one.name]) for gravity, _, one in self.ranked_events()]
         moves = ((entry, one) for entry, one in self.chain() if entry["category"] == MEMBERSHIP)
         seats = {f"member_{entry['key'][1]}" for entry, one in moves if one.size >= NOTABLE}
         clear = [one for one in self.outcomes if one.is_clear and one.name not in (*self.question, *seats)]
@@ -292,6 +297,14 @@ class Findings:
         return Block(
             f"A typical pair of runs: seed {typical['seed']}", note, ("day", "only before", "only after"), rows, (0, 1, 2)
         )
+
+
+def _as_share(entry: Data, outcome: Outcome) -> Outcome:
+    """Return a counted event as the share of runs in which it happens at all, if that is stored and differs widely."""
+    first, second = entry.get("shares") or (0.0, 0.0)
+    if abs(second - first) < WIDELY:
+        return outcome
+    return outcome._replace(unit=SHARE, first=first, second=second, value=second - first, low=None, high=None)
 
 
 def is_routine(entry: Data) -> bool:

@@ -10,8 +10,8 @@ Data = Mapping[str, Any]
 WAR, TROOPS, LAND, SEAT, OTHER_CRISIS = 10.0, 7.0, 6.0, 5.0, 4.0
 ENDING, LEADER, LESSER_HELP, MEASURE, ROUTINE = 3.0, 2.5, 2.0, 1.0, 0.5
 """The weights of kinds of difference. They order an answer's rows and enter no figure."""
-ONLY_MOVED = 0.7
-"""The factor for a war that still comes, on another day."""
+ONLY_MOVED, MINOR = 0.7, 0.3
+"""The factors for a war that still comes on another day, and for a sequel or a distant crisis."""
 PER_STEP, UNTRACED = 0.92, 8
 """The factor for each step between the change and a difference, and the steps assumed where no path was found."""
 

@@ -74,9 +74,8 @@ def pictures(answer: Answer, flags: Flags) -> str:
         _crises(answer.crises, flags),
         two_histories(answer.history, flags.of, answer.language),
         _questions_and_reactions(answer, flags),
-        paragraph("closing", answer.questions),
         paragraph("caution", *answer.limits),
-        *(paragraph("closing", one) for one in (*answer.measures, *answer.closing)),
+        *(paragraph("closing", one) for one in (*answer.measures, answer.ending, *answer.closing)),
     ]
     return "".join(parts) if answer.language == ENGLISH else f'<div lang="{escape(answer.language)}">{"".join(parts)}</div>'
 
@@ -86,6 +85,7 @@ def _questions_and_reactions(answer: Answer, flags: Flags) -> str:
     language = answer.language
     title, *head = (translate(one, language) for one in QUESTIONS)
     questions = _section(title, "", "changes", head, [_change(one, flags, language) for one in answer.changes])
+    questions = f"<div>{questions}{paragraph('closing', answer.questions)}</div>" * bool(questions or answer.questions)
     items = [(one.state, one.text, sentence_case(one.frequency)) for one in answer.reactions]
     causes = [(one.state, one.title, one.cause) for one in answer.history if one.cause and language == ENGLISH]
     listed = "".join(

@@ -61,7 +61,7 @@ def _when(day: str, is_dated: bool, needs_month: bool, language: str) -> str:
 
 
 def _above(title: str, flag: str, when: str, level: str) -> str:
-    share = f" · {text(level)}" if level and level != "100 %" else ""
+    share = f"<br>{text(level)}" if level and level != "100 %" else ""
     return f'<div class="above"><span>{_title(title)}</span><small>{flag}{text(when)}{share}</small><i class="dot"></i></div>'
 
 

@@ -46,7 +46,7 @@ def _blocks(answer: Answer) -> Iterator[str]:
     )
     yield _paragraph(answer.questions, *(f"{one.text} ({one.frequency})." for one in answer.reactions), *answer.limits)
     yield _list(answer.measures)
-    yield _paragraph(*answer.closing, answer.chance)
+    yield _paragraph(answer.ending, *answer.closing, answer.chance)
 
 
 def _joined(separator: str, *parts: object) -> str:

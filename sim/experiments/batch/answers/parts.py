@@ -99,8 +99,8 @@ class Change(NamedTuple):
     after: Side
     difference: str
     cause: str
-    is_in_history: bool = False
-    """Whether an event of the two histories says the same."""
+    told_by: tuple[str, ...] = ()
+    """The names of the events of the two histories that say the same."""
 
 
 class Moment(NamedTuple):
@@ -184,6 +184,7 @@ class Answer(NamedTuple):
         reactions: Who reacts to the change.
         questions: The world's open questions as one sentence; in a comparison, those that do not move.
         limits: What the model cannot tell about the change.
+        ending: The likeliest ending of a comparison, and what it means.
         language: The language of the texts. Warnings and causes are always in English.
     """
 
@@ -209,4 +210,5 @@ class Answer(NamedTuple):
     reactions: Sequence[Reaction] = ()
     questions: str = ""
     limits: Sequence[str] = ()
+    ending: str = ""
     language: str = "en"

@@ -28,7 +28,9 @@ def absent_events(start: Start, events: Sequence[str], first_seed: int, runs: in
         if run.fault:  # the failure has its own message
             return []
         missing = [name for name in missing if not run.space.world.events["fired"][start.names.event(name)]]
-    return [{"event": name, "title": common_title(start, name), "runs": searched, "cause": _cause(start, name)} for name in missing]
+    return [
+        {"event": name, "title": common_title(start, name), "runs": searched, "cause": _cause(start, name)} for name in missing
+    ]
 
 
 def _cause(start: Start, name: str) -> str:

@@ -139,8 +139,8 @@ def ending_text(summary: Data, with_ending: bool = True) -> str:
 
 
 def meaning_of(ending: Data) -> str:
-    """Return the end of a sentence that names an ending: what it means, if the results say."""
-    return f": {ending['explanation']}" if ending.get("explanation") else "."
+    """Return the full stop of a sentence that names an ending, and what that means if the results say."""
+    return f". {ending['explanation']}" if ending.get("explanation") else "."
 
 
 def measure_texts(summary: Data, with_inherited: bool = True) -> list[str]:

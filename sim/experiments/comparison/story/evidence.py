@@ -9,11 +9,14 @@ from typing import Any
 import numpy as np
 
 from sim.experiments.comparison.chain import Pair, Reaction
-from sim.experiments.comparison.milestones import SEAT_CHANGES, MilestoneReader
+from sim.experiments.comparison.milestones import CRISIS, SEAT_CHANGES, MilestoneReader
 from sim.experiments.comparison.story.limits import limits_of
 from sim.experiments.comparison.story.wording import reaction_text
 from sim.rules.vocab import history, kinds
+from sim.scenario.attack_obstacles import ATTACKS
+from sim.scenario.merging.questions import words_in
 from sim.scenario.models.name_index import Names
+from sim.scenario.models.schema import EventEntry
 
 Data = dict[str, Any]
 REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_TRADE_BANNED, kinds.E_COURTED)
@@ -70,15 +73,28 @@ def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed:
     """
     before, after = (reader.start.scenario for reader in readers)
     events = before.events | after.events
+    differing = {entry["event"] for entry in chain if entry["category"] == CRISIS and abs(entry["value"]) > 0.5}
     found = {
         "limits": limits_of(after, changed),
         "undated": sorted({name for entry in chain for name in entry["key"] if name in events and events[name].at is None}),
+        "minor": sorted(
+            name for name in differing if name in events and _is_minor(events[name], {*differing, *changed} - {name})
+        ),
     }
     if not pairs:
         return found
     reactions = sorted(_usual_reactions(pairs), key=lambda one: (-round(one["share"], 1), one["date"]))
+    gravest = {(one["kind"], one["whom"], one["who"][0]): one for one in reversed(reactions)}  # one cause for each answer
+    reactions = [one for one in reactions if one in gravest.values()]
     reactions = [one | {"text": reaction_text(one, readers[1].names, "en")} for one in reactions]
     return found | {"touched": sum(pair.is_touched for pair in pairs) / len(pairs), "reactions": reactions}
+
+
+def _is_minor(event: EventEntry, differing: set[str]) -> bool:
+    """Return whether a crisis is only the sequel of one that differs too, or is no attack and takes place far away."""
+    crisis = event.crisis
+    is_far = crisis is not None and crisis.kind not in ATTACKS and crisis.treaty_territory is False
+    return is_far or not differing.isdisjoint({event.after, *words_in(event.requires)})
 
 
 def _usual_reactions(pairs: Sequence[Pair]) -> Iterator[Data]:

@@ -7,7 +7,7 @@ from typing import Any
 
 from sim.experiments.batch.answers.parts import Moment
 from sim.experiments.batch.council.findings import completed_runs
-from sim.experiments.comparison.findings import Findings
+from sim.experiments.comparison.findings import Entry, Findings
 from sim.experiments.comparison.gravity import LESSER_HELP, OTHER_CRISIS, WAR, crisis_key
 from sim.experiments.comparison.milestones import CRISIS, DEFEAT, EVENT, GOVERNMENT, HELP, MEMBERSHIP, MOVED
 from sim.experiments.comparison.outcomes import NOTABLE, SHARE, Outcome
@@ -23,6 +23,8 @@ MOST_COLUMNS, MOST_CHANGED, MOST_MOVED = 9, 6, 2
 LEAST_GRAVITY = 0.45
 """The weight times the size below which a difference is trivia: less than a twentieth more of a war."""
 NEARLY_ALWAYS = 0.9
+CROWD, ALIKE = 3, 0.15
+"""From so many states, the same move of a seat has one column, if their shares are this close."""
 SAME_TIME = 200
 """The days within which a recorded leader who is gone was displaced by the change."""
 LABELS = translatable({
@@ -31,6 +33,13 @@ LABELS = translatable({
 }, context="answer")  # fmt: skip
 COUNTED = Message("{title}, {after} times in an average run instead of {before}.", context="answer")
 SHIFTS = translatable({"sooner": "{time} sooner", "later": "{time} later"}, context="answer")
+
+
+def _is_alike(first: Entry, second: Entry) -> bool:
+    """Return whether two differences are the same move of a seat, about as often and within a few years."""
+    (one, own), (other, theirs) = first, second
+    is_same_move = one["category"] == other["category"] == MEMBERSHIP and one["key"][2:] == other["key"][2:]
+    return is_same_move and abs(int(one["date"][:4]) - int(other["date"][:4])) <= 5 and abs(own.second - theirs.second) <= ALIKE
 
 
 class Histories:
@@ -49,16 +58,22 @@ class Histories:
 
     def changed(self) -> list[tuple[float, Moment]]:
         """Return the events that differ, each with its gravity, the gravest first. The change itself is none of them."""
-        found, moved, columns = [], 0, 0
-        for gravity, entry, outcome in self.findings.ranked_events():
-            if gravity < LEAST_GRAVITY or self._is_trivia(entry, outcome):
+        ranked = [item for item in self.findings.ranked_events() if item[0] >= LEAST_GRAVITY and not self._is_trivia(*item[1:])]
+        found: list[tuple[float, Moment]] = []
+        told: set[tuple[str, ...]] = set()
+        for gravity, entry, outcome in ranked:
+            is_moved, moved = entry["category"] == MOVED, sum(bool(one.shift) for _, one in found)
+            subject = crisis_key(entry["key"]) if is_moved else tuple(entry["key"])  # a rarer and later war has one column
+            if subject in told or len(found) + moved + is_moved >= MOST_CHANGED:
                 continue
-            is_moved = entry["category"] == MOVED
-            if entry["category"] in (CRISIS, MOVED) and any(one.about == crisis_key(entry["key"])[1:] for _, one in found):
-                continue  # a war that is both rarer and later has one column
-            if columns + is_moved < MOST_CHANGED and (not is_moved or (outcome.value > 0 and moved < MOST_MOVED)):
-                found.append((gravity, self._moved(entry, outcome) if is_moved else self._differing(entry, outcome)))
-                moved, columns = moved + is_moved, columns + 1 + is_moved
+            if not is_moved:
+                alike = [tuple(other["key"]) for _, other, one in ranked if _is_alike((entry, outcome), (other, one))]
+                others = alike if len(alike) >= CROWD else [subject]
+                found.append((gravity, self._differing(entry, outcome, len(others) - 1)))
+                told.update(others)
+            elif outcome.value >= ALIKE and moved < MOST_MOVED:
+                found.append((gravity, self._moved(entry, outcome)))
+                told.add(subject)
         return found
 
     def _is_trivia(self, entry: Data, outcome: Outcome) -> bool:
@@ -72,16 +87,18 @@ class Histories:
         room = MOST_COLUMNS - 1 - sum(1 + (one.kind in SHIFTS) for one in changed)
         return [self.change(), *changed, *[*self._staying()][: min(room, 3)]]
 
-    def _differing(self, entry: Data, outcome: Outcome) -> Moment:
+    def _differing(self, entry: Data, outcome: Outcome, others: int) -> Moment:
+        """Return an event that is rarer or likelier, and in which so many `others` do the same."""
         if outcome.value < 0:
-            kind = "gone" if outcome.unit == SHARE and (outcome.first >= NEARLY_ALWAYS or outcome.second == 0.0) else "rarer"
+            is_usually_gone = outcome.first >= NEARLY_ALWAYS and outcome.second < 0.5
+            kind = "gone" if outcome.unit == SHARE and (is_usually_gone or outcome.second == 0.0) else "rarer"
         else:
             kind = "new" if outcome.first < NOTABLE else "likelier"
         before, after = outcome.level(outcome.first), outcome.level(outcome.second)
         shown = f"{percentage(1.0 - outcome.second)} %" if kind == "gone" else after
         title, key = self.wording.milestone(entry), crisis_key(entry["key"])
-        if entry["key"][0] == CRISIS and entry["key"][1] == "aggression":  # the same states may fight a recorded one too
-            title = translate("A new war: {title}", self.wording.language, context="answer", title=title)
+        if others:
+            title = translate("{title} (like {n} others)", self.wording.language, context="answer", title=title, n=others)
         is_dated = key[0] == EVENT and key[1] not in self.findings.explained.get("undated", ())
         label = translate(LABELS[kind], self.wording.language, share=shown)
         moment = Moment(kind, label, title, self._state(key), entry["date"], is_dated, before, after, outcome.name, key[1:])
@@ -89,6 +106,8 @@ class Histories:
 
     def _sentence(self, entry: Data, outcome: Outcome, title: str) -> str:
         language, how = self.wording.language, self.wording.instead(outcome.first, outcome.second)
+        if tuple(entry["key"][:2]) == (CRISIS, "aggression"):  # the same states may fight a recorded one too
+            title = translate("A further war: {title}", language, context="answer", title=title)
         if outcome.unit != SHARE:
             before, after = outcome.level(outcome.first), outcome.level(outcome.second)
             return translate(COUNTED, language, title=title, before=before, after=after)
@@ -113,7 +132,7 @@ class Histories:
             "“{title}” comes about {shift} {how}.", language, context="answer", title=title, shift=shift, how=how
         )
         label, state = translate(LABELS[kind], language, share=share), self._state(crisis_key(entry["key"]))
-        moment = Moment(kind, label, title, state, entry["date"], False, outcome.level(outcome.first), share, outcome.name)
+        moment = Moment(kind, label, title, state, entry["date"], False, "", share, outcome.name)
         return moment._replace(
             about=(entry["key"][1],), was_day=recorded, shift=shift, sentence=sentence, cause=self.findings.cause(outcome)
         )

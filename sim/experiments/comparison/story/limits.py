@@ -15,12 +15,12 @@ from sim.utils.language.messages import translatable
 NUCLEAR = "nuclear"
 """The limit that leaves nothing of a question, and so leads the answer."""
 LIMITS = translatable({
-    NUCLEAR: "The model has no nuclear deterrence: a great power only uses force more readily. It cannot tell who is spared.",
+    NUCLEAR: "It has no nuclear deterrence: being a great power only makes a state readier to use force.",
     "alliance": "No rule lets a rival answer a change in the members of {name}, which acts only when one of them appeals.",
     "patron": "{name} is no patron in the model, so it neither courts nor protects a state that turns to it.",
     "economy": "The model has no prices or trade, so a change of GDP does not spread to other economies.",
     "absorbed": "The model does not ask whether the people of {name} consent, and they cannot rise on their own.",
-    "ruler": "The new ruler of {name} has no character, and so votes and fights much like the old one.",
+    "ruler": "The new ruler of {name} has no character, so only the regime and relations differ. Give one, such as hawk.",
     "heir": "The model does not know who takes over in {name}, or what that ruler would want.",
     "units": "The size of a force matters only in a crisis that needs it. To test it, add such a crisis.",
 }, context="answer")  # fmt: skip

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from sim.experiments.batch.answers.parts import Moment
 from sim.experiments.batch.answers.questions import is_open
 from sim.experiments.batch.measures import QUESTION
 from sim.experiments.comparison.findings import Findings
@@ -35,6 +36,10 @@ class Question(NamedTuple):
     def is_news(self) -> bool:
         """Whether it may be a headline."""
         return self.moves and self.outcome.is_clear and not self.is_premise
+
+    def is_told_by(self, moment: Moment, size: float) -> bool:
+        """Return whether an event whose share differs by `size` is the same fact."""
+        return not moment.shift and moment.about[0] in self.about and abs(size - self.outcome.size) <= 2 * NOTABLE
 
 
 def compared_questions(findings: Findings, after: Data, wording: Wording, since: str) -> list[Question]:

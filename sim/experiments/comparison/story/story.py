@@ -7,7 +7,7 @@ from typing import Any
 from sim.experiments.batch.answers.parts import Change, Moment, Reaction, Side
 from sim.experiments.batch.answers.questions import chances, in_sentence
 from sim.experiments.comparison.findings import Findings
-from sim.experiments.comparison.gravity import WAR
+from sim.experiments.comparison.gravity import LESSER_HELP, WAR
 from sim.experiments.comparison.outcomes import Outcome
 from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
 from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR
@@ -23,6 +23,8 @@ UNREAD = 0.1
 and a half are rare: a change that a rule reads usually alters a vote or a fight in nearly every pair."""
 LATER_QUESTION = 0.95
 """The factor on a question's gravity for each one that its world lists before it."""
+WORTH_A_HEADLINE = 1.0
+"""The gravity of ten points of a war, or twenty of a seat."""
 HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
 MOST_REACTIONS, MOST_LIMITS = 4, 2
@@ -48,10 +50,15 @@ class Story:
         self.histories = Histories(findings, after, wording, since)
         self.events = self.histories.changed()
         self.questions = compared_questions(findings, after, wording, since)
-        self.has_news = bool(self.events) or any(one.is_news for one in self.questions)
-        touched = findings.explained.get("touched")
+        self._sizes = {one.name: one.size for _, _, one in findings.ranked_events()}
+        self._news = sorted(self._weighed_news(), key=lambda item: -item[0])
+        self.has_news = bool(self._news)
+        touched, self._limits = findings.explained.get("touched"), findings.explained.get("limits", [])
         self.is_unread = not self.has_news and touched is not None and touched < UNREAD and bool(findings.explained["changes"])
-        self.is_declined = self.is_unread or any(one["code"] == NUCLEAR for one in findings.explained.get("limits", ()))
+        is_quiet = not self._news or self._news[0][0] < WORTH_A_HEADLINE
+        leading = [one for one in self._limits if one["code"] == NUCLEAR or (is_quiet and not self.is_unread)]
+        self._leading_limit = leading[0] if leading else None
+        self.is_declined = self.is_unread or bool(leading)
 
     def _day_of_change(self) -> str:
         """Return the first day that the change names, or else that of the scenario's own change, or its first."""
@@ -73,22 +80,32 @@ class Story:
                 self.language,
                 context="answer",
             )
-        if self.is_declined:
-            return translate(LIMITS[NUCLEAR], self.language)
-        first, *others = [*self._news()] or [""]
-        second = others[0] if others and len(first + others[0]) <= HEADLINE else ""
-        return " ".join(filter(None, (first, second, self._still()))) if first else ""
+        if self._leading_limit is not None:
+            return translate(
+                "The model cannot tell. {limit}", self.language, context="answer", limit=self._limit(self._leading_limit)
+            )
+        if not self._news:
+            return ""
+        (gravity, first), *others = self._news
+        if gravity < WORTH_A_HEADLINE:
+            return translate("Only small things change. {finding}", self.language, context="answer", finding=first)
+        seconds = (text for gravity, text in others[:1] if gravity >= WORTH_A_HEADLINE and len(first + text) <= HEADLINE)
+        return " ".join(filter(None, (first, *seconds, self._still())))
 
-    def _news(self) -> Iterator[str]:
-        """Yield a sentence for each question and event that differs, the gravest first, and each subject once."""
-        news, told = [], set[str]()
-        for place, one in enumerate(self.questions):
-            if one.is_news:
-                sentence = f"{one.outcome.title} {self.wording.instead(one.outcome.first, one.outcome.second)}."
-                news.append((WAR * LATER_QUESTION**place * one.outcome.size, sentence))
-                told |= one.about
-        news += [(gravity, one.sentence) for gravity, one in self.events if one.shift or one.about[0] not in told]
-        return (sentence for _, sentence in sorted(news, key=lambda item: -item[0]))
+    def _weighed_news(self) -> Iterator[tuple[float, str]]:
+        """Yield a sentence with its gravity for each question and event that differs, each fact once, and for a reaction."""
+        asked = [one for one in self.questions if one.is_news]
+        for one in asked:
+            sentence = f"{one.outcome.title} {self.wording.instead(one.outcome.first, one.outcome.second)}."
+            yield WAR * LATER_QUESTION ** self.questions.index(one) * one.outcome.size, sentence
+        for gravity, event in self.events:
+            if not any(one.is_told_by(event, self._sizes[event.name]) for one in asked):
+                yield gravity, event.sentence
+        for one in self.findings.explained.get("reactions", ())[:1]:
+            yield (
+                LESSER_HELP * one["share"],
+                f"{sentence_case(self.wording.reaction(one))} ({self.wording.in_runs(one['share'])}).",
+            )
 
     def _still(self) -> str:
         """Return that the gravest recorded crisis comes all the same, if the change is about a state that could alter it."""
@@ -126,8 +143,7 @@ class Story:
 
     def rows(self) -> Iterator[Change]:
         """Yield the questions that move."""
-        told = {name for one in self.moments() if one.kind not in ("change", "stays") for name in one.about[:1]}
-        for one in (one for one in self.questions if one.moves):
+        for one in (one for one in self.questions if one.moves and not self.is_declined):
             before, after = (Side(one.outcome.level(value), value) for value in (one.outcome.first, one.outcome.second))
             doubt = "" if one.outcome.is_clear else translate("No clear change.", self.language, context="answer")
             difference = interval_words(one.outcome)
@@ -136,15 +152,16 @@ class Story:
                 difference = translate(
                     "{size} points ({low} to {high})", self.language, context="answer", size=size, low=low, high=high
                 )
-            yield Change(one.outcome.title, one.state, before, after, difference, doubt, is_in_history=bool(told & one.about))
+            told_by = tuple(event.name for _, event in self.events if one.is_told_by(event, self._sizes[event.name]))
+            yield Change(one.outcome.title, one.state, before, after, difference, doubt, told_by)
 
     def settled(self) -> str:
         """Return the questions that do not move as one sentence, or "" if there are none."""
-        listed = chances((one.outcome.title, one.share) for one in self.questions if not one.moves)
+        listed = chances((one.outcome.title, one.share) for one in self.questions if self.is_declined or not one.moves)
         if not listed:
             return ""
         if self.is_declined:
-            return translate("Not tested, and so as before: {listed}.", self.language, context="answer", listed=listed)
+            return translate("Not tested against the change: {listed}.", self.language, context="answer", listed=listed)
         return translate("As before: {listed}.", self.language, context="answer", listed=listed)
 
     def reactions(self) -> Iterator[Reaction]:
@@ -152,9 +169,11 @@ class Story:
         for one in () if self.is_declined else self.findings.explained.get("reactions", ())[:MOST_REACTIONS]:
             yield Reaction(one["who"][0], sentence_case(self.wording.reaction(one)), self.wording.in_runs(one["share"]))
 
-    def limits(self) -> Iterator[str]:
-        """Yield the limits of the model that bear on this change, apart from one that is the headline."""
-        for one in [one for one in self.findings.explained.get("limits", ()) if one["code"] != NUCLEAR][:MOST_LIMITS]:
-            name = self.wording.text("organisations" if one["code"] == "alliance" else "states", one["id"], one["name"])
-            name = one["id"] if one["code"] == "alliance" and one["id"].isupper() and self.language == ENGLISH else name
-            yield sentence_case(translate(LIMITS[one["code"]], self.language, name=name))
+    def limits(self) -> list[str]:
+        """Return the limits of the model that bear on this change, apart from one that is in the headline."""
+        return [self._limit(one) for one in self._limits if one is not self._leading_limit][:MOST_LIMITS]
+
+    def _limit(self, limit: Data) -> str:
+        name = self.wording.text("organisations" if limit["code"] == "alliance" else "states", limit["id"], limit["name"])
+        is_short_form = limit["code"] == "alliance" and limit["id"].isupper() and self.language == ENGLISH
+        return sentence_case(translate(LIMITS[limit["code"]], self.language, name=limit["id"] if is_short_form else name))
