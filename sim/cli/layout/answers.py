@@ -96,7 +96,7 @@ class _Layout:
             *self._text(" ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts))), prose),
             *([*gap, *body] if body else []),
             *gap,
-            *self._text(answer.questions, 4),
+            *self._text(answer.questions, 3),
             *self._text(" ".join(answer.limits), 3),
             *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),
             *self._text(

@@ -52,7 +52,7 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
     described = summary | {
         "scenario": {"title": parent.scenario.title.get("en") or next(iter(parent.scenario.title.values()))},
         "measures": [entry for section, entry in entries if section == "measures"],
-        "questions": [entry for section, entry in entries if section == "questions"],
+        "questions": [entry | entry["notes"] for section, entry in entries if section == "questions"],
         "endings": [entry for section, entry in entries if section == "endings" and entry["name"] in variant.scenario.endings],
     }
     # An ending that only the variant has is reached by no run of the parent.

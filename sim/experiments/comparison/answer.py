@@ -146,6 +146,7 @@ class _Comparison:
             before, after = (format_number(one, language, int(round(one, 1) % 1 > 0)) for one in (members.first, members.second))
             called = self.after.get("councils", {}).get(self.after.get("focus"), {}).get("names", {"": "the alliance"})
             alliance = sentence_case([*called.values()][-1])  # the rows above may be about another organisation
+            alliance = self.wording.text("organisations", self.after.get("focus", ""), alliance)
             yield translate(MEMBERS, language, alliance=alliance, before=before, after=after).replace(" 1 members", " 1 member")
 
     def _ending(self) -> str:

@@ -177,12 +177,12 @@ def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) ->
         if derived.values.keys() >= set(names)
     ]
     found = {"statistics": rows, "measures": measures, "members": members, "endings": endings, "crises": crises}
-    asked = {entry["name"]: entry["meaning"] for entry in summary.get("questions", ())}
+    asked = {entry["name"]: entry["about"] for entry in summary.get("questions", ())}
     found["questions"] = [
         {key: entry[key] for key in ("name", "meaning", "about", "date", "state")}
         | paired(QUESTION + entry["name"], sort="share")
         for entry in second_summary.get("questions", ())
-        if asked.get(entry["name"]) == entry["meaning"]  # two worlds may use one id for different questions
+        if asked.get(entry["name"]) == entry["about"]  # two worlds may use one id for different questions
     ]
     unpaired = [
         {"scenario": names[side], **entry}

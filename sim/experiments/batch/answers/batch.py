@@ -139,7 +139,7 @@ def _about_invented_world(answer: Answer, summary: Data) -> Answer:
         return answer
     first, second = endings[:MOST_ENDINGS]
     sentence = f"This world ends as “{first['meaning']}” {words.in_runs(first['value'])}{findings.meaning_of(first)}"
-    other = f"It ends as “{second['meaning']}” in {percentage(second['value'])} %{findings.meaning_of(second)}"
+    other = f"The ending “{second['meaning']}” comes in {percentage(second['value'])} %{findings.meaning_of(second)}"
     closing = [findings.ending_text(summary, with_ending=False), *answer.closing[1:]]
     if not (asked := open_questions(summary)):
         return answer._replace(sentence=sentence, facts=[other], closing=closing, measures=findings.measure_texts(summary))

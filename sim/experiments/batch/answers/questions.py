@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
+from itertools import groupby
 from typing import Any
 
 from sim.experiments.formatting.numbers import percentage
@@ -26,5 +27,6 @@ def in_sentence(statement: str) -> str:
 
 
 def chances(statements: Iterable[tuple[str, float]]) -> str:
-    """Return statements with their shares of runs as a list for the middle of a sentence."""
-    return ", ".join(f"{in_sentence(title)} ({percentage(share)} %)" for title, share in statements)
+    """Return statements with their shares of runs as a list for the middle of a sentence. Equal neighbours share a figure."""
+    groups = groupby(statements, key=lambda one: percentage(one[1]))
+    return "; ".join(f"{', '.join(in_sentence(title) for title, _ in own)} ({share} %)" for share, own in groups)

@@ -204,7 +204,8 @@ def _gravity(entry: Data) -> float:
     appeals = {request["help"]: request["appeals"] for request in entry["requests"]}
     sent = max(entry["forces"].get(force, 0) for force in HELP["troops"])
     troops = max(appeals.get("troops", 0), sent) if appeals else 0
-    return entry["peak"] * (sum(appeals.values()) + troops) * entry["runs"] / entry["crises"]
+    weight = 0.25 if entry["kind"] in ("disaster", "trafficking") else 1.0  # nobody's land or government is at stake
+    return weight * entry["peak"] * (sum(appeals.values()) + troops) * entry["runs"] / entry["crises"]
 
 
 def label_of(summary: Data, name: str) -> str:

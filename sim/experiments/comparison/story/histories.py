@@ -71,6 +71,8 @@ class Histories:
                 others = alike if len(alike) >= CROWD else [subject]
                 found.append((gravity, self._differing(entry, outcome, len(others) - 1)))
                 told.update(others)
+                if subject[:2] == (CRISIS, "aggression"):  # the clashes of two states are no news beside their war
+                    told.add((CRISIS, "border_clash", *sorted(subject[2:])))
             elif outcome.value >= ALIKE and moved < MOST_MOVED:
                 found.append((gravity, self._moved(entry, outcome)))
                 told.add(subject)
@@ -90,8 +92,8 @@ class Histories:
     def _differing(self, entry: Data, outcome: Outcome, others: int) -> Moment:
         """Return an event that is rarer or likelier, and in which so many `others` do the same."""
         if outcome.value < 0:
-            is_usually_gone = outcome.first >= NEARLY_ALWAYS and outcome.second < 0.5
-            kind = "gone" if outcome.unit == SHARE and (is_usually_gone or outcome.second == 0.0) else "rarer"
+            is_gone = (outcome.first >= NEARLY_ALWAYS and outcome.second < 0.5) or (outcome.first > 0.5 and not outcome.second)
+            kind = "gone" if outcome.unit == SHARE and is_gone else "rarer"
         else:
             kind = "new" if outcome.first < NOTABLE else "likelier"
         before, after = outcome.level(outcome.first), outcome.level(outcome.second)
