@@ -170,7 +170,7 @@ class Watching:
     def phase(self, name: str) -> None:
         """Report the start of a phase."""
         self._bar.update(self._task, description=PHASES[name], completed=0, total=None, pace="")
-        if not self._drawn and not self._quiet and name in ("compiling", "assembling"):
+        if not self._drawn and not self._quiet and name == "compiling":  # the only phase that is long and shows no progress
             print_notice(PHASES[name])
 
     def compiled(self, done: int, of: int) -> None:

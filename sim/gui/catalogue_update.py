@@ -39,7 +39,7 @@ MARKERS = {
 }  # fmt: skip
 """The calls that take a message id, with the position of that argument. A dot marks a method."""
 TABLES = ("words", "meanings", "titles")
-"""Name suffixes of the screens' tables, such as `VERDICT_WORDS`, whose values are passed to `translate`."""
+"""Name suffixes of the screens' tables, such as `GROUND_WORDS`, whose values are passed to `translate`."""
 RECORD_FIELDS = ("title", "group", "explains")
 """Fields of the screens' records, for example of a key binding or map mode, whose values are passed to `translate`."""
 COLUMNS = (

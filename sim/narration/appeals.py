@@ -12,6 +12,7 @@ import numpy as np
 from sim.narration.motions import AGAINST, describe_motion, finding_words
 from sim.narration.names import instrument_words, state_in_sentence
 from sim.narration.phrases import BECAUSE, CONCERNS, DECIDED, SEVERAL
+from sim.narration.refusals import BLOCKS, MANY, Ground, Refusal, refusal_of, states_that_chose
 from sim.narration.rulings import firmest_objection
 from sim.narration.templates import fill_template
 from sim.rules.engine.run import Ruling
@@ -21,10 +22,6 @@ from sim.utils.language.messages import translatable
 from sim.utils.language.translation import list_names, translate, translate_plural
 
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
-EVEN = 0.5
-TWO_THIRDS = 2 / 3
-MANY = 3
-"""With more objectors than this, their number is shown instead of their names."""
 FORTNIGHT, TWO_MONTHS = 14, 61
 
 
@@ -70,14 +67,7 @@ OTHER_MOTIONS = translatable(("{whose} approves {motion}", "{whose} does not app
 
 def objectors(one: Ruling, names: Names, language: str = "en") -> list[str]:
     """Return the names of the states that voted against a motion."""
-    return [state_in_sentence(names, state, language) for state in np.flatnonzero(one.votes["choice"] == kinds.NO).tolist()]
-
-
-def abstainers(one: Ruling, names: Names, language: str = "en") -> list[str]:
-    """Return the names of the states that abstained, if a motion failed for lack of yes votes and they are few."""
-    states = np.flatnonzero(one.votes["choice"] == kinds.ABSTAIN).tolist()
-    is_cause = one.ruling.verdict == kinds.NOT_ENOUGH_YES and len(states) <= MANY
-    return [state_in_sentence(names, state, language) for state in states] if is_cause else []
+    return [state_in_sentence(names, state, language) for state in states_that_chose(one, kinds.NO)]
 
 
 def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") -> str:
@@ -94,37 +84,25 @@ def vote_words(one: Ruling, names: Names, language: str = "en", what: str = "") 
         motion = translate("a {motion}" if is_ban else "the {motion}", language, motion=motion)
     whose, who = names.called(int(row.organisation), int(row.day), language), state_in_sentence(names, row.target, language)
     text = translate((table or OTHER_MOTIONS)[not is_adopted], language, whose=whose, who=who, what=what or motion, motion=motion)
-    against = objectors(one, names, language)
-    if is_adopted or not against:
-        return _with_abstainers(text, one, names, language)
+    refusal, against = refusal_of(one), objectors(one, names, language)
+    if refusal is None:
+        return text
     if len(against) > MANY:
         return translate("{vote}: {n} members vote against it", language, vote=text, n=len(against))
-    if row.verdict == kinds.NOT_ENOUGH_YES:
-        return _with_count(text, one, against, language)
-    return translate("{vote}: {states} {states:sg=objects|pl=object}", language, vote=text, states=list_names(against, language))
+    if refusal.ground in BLOCKS:
+        states = list_names(against, language)
+        return translate("{vote}: {states} {states:sg=objects|pl=object}", language, vote=text, states=states)
+    return _with_ballots(text, one, refusal, names, language)
 
 
-def _with_count(text: str, one: Ruling, against: list[str], language: str) -> str:
-    """Add to the report of a lost ballot its count and the noes. They are not called objections, since none was a veto."""
-    values = {"vote": text, "yes": one.ruling.yes, "no": one.ruling.no, "states": list_names(against, language)}
-    return translate("{vote} ({yes} to {no}, with {states} against)", language, **values)
-
-
-def _with_abstainers(text: str, one: Ruling, names: Names, language: str) -> str:
-    """Add to the report of a failed vote who abstained."""
-    if not (states := abstainers(one, names, language)):
-        return text
-    return translate(
-        "{vote}, as {states} {states:sg=abstains|pl=abstain}", language, vote=text, states=list_names(states, language)
-    )
-
-
-def lacks_payers(votes: np.ndarray, is_vetoed: bool) -> bool:
-    """Return whether aid was withdrawn for lack of money: nobody would pay even after a yes, or the votes do not explain it."""
-    if (votes["pays"] < EVEN).all():
-        return True
-    has_payer = (votes["pays"] * votes["probability"] >= EVEN).any()
-    return not is_vetoed and (not has_payer or (votes["probability"] >= EVEN).mean() > TWO_THIRDS)
+def _with_ballots(text: str, one: Ruling, refusal: Refusal, names: Names, language: str) -> str:
+    """Add to the report of a lost ballot its count and the noes, which were no vetoes, or else the few that abstained."""
+    values = {"vote": text, "yes": one.ruling.yes, "no": one.ruling.no, "states": refusal.state_names(names, language)}
+    if refusal.ground is Ground.OUTVOTED:
+        return translate("{vote} ({yes} to {no}, with {states} against)", language, **values)
+    if refusal.ground is Ground.TOO_FEW_AYES and 0 < len(refusal.states) <= MANY:
+        return translate("{vote}, as {states} {states:sg=abstains|pl=abstain}", language, **values)
+    return text
 
 
 class AppealSummary:
@@ -238,8 +216,7 @@ class AppealSummary:
 
     def has_lapsed(self, one: Ruling) -> bool:
         """Return whether a ruling is the vote on the request itself, and came too late to count."""
-        row = one.ruling
-        return bool(row.instrument == self.asked and row.verdict == kinds.NO_VERDICT and row.reason == kinds.NO_REASON)
+        return bool(one.ruling.instrument == self.asked) and refusal_of(one) == Refusal(Ground.TOO_LATE)
 
     def addressee(self) -> str:
         """Return whom a request is made to: the organisation, or the treaty's members if there is no organisation yet."""
@@ -296,7 +273,7 @@ class AppealSummary:
             first = fallen[0].ruling.reason
             fallen = [one for one in fallen if one.ruling.reason in (0, first) or one.ruling.instrument not in kinds.TROOPS]
         said: set[int] = set()
-        for reason, those in groupby(fallen, key=self.ground_of):
+        for reason, those in groupby(fallen, key=self.failure_key):
             together = list(those)
             if isinstance(reason, int) and reason > 0:
                 rungs = [int(one.ruling.instrument) for one in together]
@@ -310,13 +287,18 @@ class AppealSummary:
                 yield self.voted_down(together[0], [int(one.ruling.instrument) for one in together[1:]])
         yield from claims
 
-    def ground_of(self, one: Ruling) -> int | tuple[str, ...]:
+    def refusal(self, one: Ruling) -> Refusal:
+        """Return why one of the appeal's failed motions did so."""
+        refusal = refusal_of(one, self.vetoes.get(int(one.ruling.serial), ()))
+        assert refusal is not None
+        return refusal
+
+    def failure_key(self, one: Ruling) -> int | tuple[int, ...]:
         """Return a grouping key for a failure: the legal reason, the objectors, or a unique negative number."""
-        if one.ruling.reason > 0:
+        ground, states = self.refusal(one)
+        if ground is Ground.CHARTER:
             return int(one.ruling.reason)
-        by_vote = one.ruling.verdict in (kinds.OBJECTION, kinds.VETOED)
-        against = objectors(one, self.names, self.language) if by_vote else []
-        return tuple(against) if 0 < len(against) <= MANY else -int(one.ruling.serial)
+        return states if ground in BLOCKS and len(states) <= MANY else -int(one.ruling.serial)
 
     def ruled_out(self, rungs: list[int], reason: int, is_known: bool) -> str:
         """Describe the instruments that the charter ruled out. The reason is omitted if it is 0 or `is_known`."""
@@ -335,26 +317,21 @@ class AppealSummary:
     def voted_down(self, one: Ruling, others: list[int]) -> str:
         """Describe a motion that the council rejected. `others` are further instruments that the same members blocked."""
         measure, *further = (instrument_words(rung, self.language) for rung in (int(one.ruling.instrument), *others))
-        is_asked = one.ruling.instrument == self.asked
-        against = objectors(one, self.names, self.language)
-        if one.ruling.verdict == kinds.WITHDRAWN:
-            return self.not_put(one)
-        if one.ruling.verdict == kinds.NOBODY_PAYS:
+        is_asked, refusal = one.ruling.instrument == self.asked, self.refusal(one)
+        if refusal.ground in (Ground.WITHDRAWN, Ground.WITHDRAWN_UNPAID):
+            return self.not_put(refusal)
+        if refusal.ground is Ground.UNPAID:
             return self.translate("nobody pays for it" if is_asked else "nobody pays for {measure}", measure=measure)
-        if len(against) <= MANY and one.ruling.verdict == kinds.NOT_ENOUGH_YES:
-            text = self.translate("too few members vote for {measure}", measure=measure)
-            if against:
-                return _with_count(text, one, against, self.language)
-            return _with_abstainers(text, one, self.names, self.language)
-        if not against or one.ruling.verdict == kinds.NO_QUORUM:
+        if refusal.ground is Ground.ABSENCE:
             return self.translate("too few members take part to decide on {measure}", measure=measure)
-        if len(against) > MANY:
-            values = {"n": len(against), "measure": measure}
+        if refusal.ground is not Ground.TOO_FEW_AYES and len(refusal.states) > MANY:
+            values = {"n": len(refusal.states), "measure": measure}
             return self.translate("{n} members vote against it" if is_asked else "{n} members vote against {measure}", **values)
-        states, measures = (
-            list_names(against, self.language),
-            list_names(further if is_asked else [measure, *further], self.language),
-        )
+        if refusal.ground not in BLOCKS:
+            text = self.translate("too few members vote for {measure}", measure=measure)
+            return _with_ballots(text, one, refusal, self.names, self.language)
+        states = refusal.state_names(self.names, self.language)
+        measures = list_names(further if is_asked else [measure, *further], self.language)
         if not is_asked:
             text = self.translate("{states} {states:sg=objects|pl=object} to {measures}", states=states, measures=measures)
         elif further:
@@ -364,23 +341,16 @@ class AppealSummary:
         is_insisted = one.ruling.instrument in self.insisted
         return self.translate("{objection}, and that is on record", objection=text) if is_insisted else text
 
-    def not_put(self, one: Ruling) -> str:
-        """Explain why the request was not put to a vote, naming only members that the voting rule lets block it."""
-        is_counted = one.votes["utility"] != 0.0
-        opponents = np.flatnonzero(is_counted & (one.votes["probability"] < EVEN)).tolist()
-        blockers = [state for state in opponents if state in self.vetoes.get(int(one.ruling.serial), ())]
-        if one.ruling.aggressor in blockers:  # its veto is certain, whatever the others think
-            blockers = [int(one.ruling.aggressor)]
-        against = [self.state(state) for state in blockers]
-        if len(against) > MANY:
-            return self.translate("it is not put to the vote, because {n} members would be against it", n=len(against))
-        if one.ruling.instrument == kinds.MATERIAL_AID and lacks_payers(one.votes[is_counted], is_vetoed=bool(against)):
+    def not_put(self, refusal: Refusal) -> str:
+        """Explain why the request was not put to a vote."""
+        if refusal.ground is Ground.WITHDRAWN_UNPAID:
             return self.translate("it is not put to the vote, because too few would pay for it")
-        if not against:
+        if len(refusal.states) > MANY:
+            return self.translate("it is not put to the vote, because {n} members would be against it", n=len(refusal.states))
+        if not refusal.states:
             return self.translate("too few would vote for it")
-        return self.translate(
-            "it is not put to the vote, because {states} would object", states=list_names(against, self.language)
-        )
+        states = refusal.state_names(self.names, self.language)
+        return self.translate("it is not put to the vote, because {states} would object", states=states)
 
     def translate(self, text: str, /, **values: object) -> str:
         """Translate a message into the language of the summary."""

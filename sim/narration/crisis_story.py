@@ -52,7 +52,7 @@ class CrisisChronicler(Chronicler):
 
 
 def summarise_crises(
-    start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray, rulings: Sequence[Ruling]
+    start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray, rulings: Sequence[Ruling], with_votes: bool = True
 ) -> list[str]:
     """Return the story of the crises that the `chosen` rulings are about, in lines of at most `WIDTH` columns.
 
@@ -62,11 +62,12 @@ def summarise_crises(
         chosen: Some of its rulings. Those on no crisis get only their roll call.
         events: All of its events.
         rulings: All of its rulings.
+        with_votes: Whether to include the roll calls.
     """
     chronicler, names = CrisisChronicler(start, seed, chosen, events), start.names.with_renames(events)
     chronicle = [*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest()] if chronicler.serials else []
     parts = [((line.day, 0), _dated(line.day, line.text)) for line in chronicle]
-    for one in deciding_votes(chosen):
+    for one in deciding_votes(chosen) if with_votes else ():
         day = int(one.ruling.day)
         place = -1 if one.ruling.asked_on < day else 1  # before the troops of that day, but after the appeal
         parts.append(((day, place), _roll_call(one, names.on(day))))

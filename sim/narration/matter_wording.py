@@ -6,7 +6,8 @@ from sim.narration.appeals import format_delay, vote_words
 from sim.narration.history_phrases import ALIENATED
 from sim.narration.matters import A_WEEK, Matter, MatterGrouper
 from sim.narration.narrator import with_new_course
-from sim.narration.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, TOPPLED, WITHIN_WAR
+from sim.narration.outcomes import TOPPLED
+from sim.narration.phrases import BETWEEN, FOLDED, OWN_TALKS, RATIFIED, WITHIN_WAR
 from sim.narration.script import outcome_to_tell, recognitions
 from sim.narration.sentences import EventContext, describe_event, fill_first_complete
 from sim.rules.vocab import kinds

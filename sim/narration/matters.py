@@ -13,7 +13,8 @@ from sim.narration.course_notes import GOES
 from sim.narration.events import VOTE_RESULTS
 from sim.narration.names import state_in_sentence
 from sim.narration.narrator import Narrator
-from sim.narration.phrases import NOBODY_WENT, ONE_WITHDRAWN
+from sim.narration.phrases import ONE_WITHDRAWN
+from sim.narration.refusals import Ground, Refusal, refusal_of
 from sim.narration.script import BRINGS, NAMES_ITSELF, WITHOUT_FIGHT, counterattacks, crises_off_land, effects_of
 from sim.narration.sentences import script_text
 from sim.rules.engine.run import Ruling
@@ -24,6 +25,7 @@ from sim.rules.world.layout import World
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.voting_law import VotingLaw
+from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import translate
 
 VOTED = (
@@ -33,8 +35,8 @@ VOTED = (
 """Event kinds that follow on the same day from a council vote."""
 IN, OUT = (kinds.E_JOINED, kinds.E_SEAT_INHERITED), (kinds.E_LEFT, kinds.E_EXPELLED)
 SMALL = frozenset({
-    kinds.E_CHAIR, kinds.E_SEIZED, kinds.E_PROTEST, kinds.E_RATIFIED, kinds.E_CASUS_FOEDERIS, kinds.E_CONTRIBUTION_REFUSED,
-    kinds.E_PROPOSAL_OPENED, kinds.E_AID, kinds.E_APPLIED,
+    kinds.E_CHAIR, kinds.E_SEIZED, kinds.E_PROTEST, kinds.E_RATIFIED, kinds.E_CASUS_FOEDERIS, kinds.E_PROPOSAL_OPENED,
+    kinds.E_AID, kinds.E_APPLIED,
 })  # fmt: skip
 """Event kinds that are routine or covered by another line. Only `run --all` shows them."""
 TOGETHER = frozenset({
@@ -49,6 +51,18 @@ OF_AN_APPEAL = frozenset({
     kinds.E_HOST_REFUSED, kinds.E_MANDATE_GRANTED, kinds.E_MANDATE_REFUSED, kinds.E_WITHDRAWN, kinds.E_INSISTED, kinds.E_TABLED,
     kinds.E_UPHELD, kinds.E_REJECTED,
 })  # fmt: skip
+OF_A_FORCE = (
+    kinds.E_MOBILISED, kinds.E_CONTRIBUTION_REFUSED, kinds.E_ARRIVED, kinds.E_HALF_STRENGTH, kinds.E_LEAVING, kinds.E_GONE,
+)  # fmt: skip
+NOBODY_CAME = translatable({
+    Ground.STAYED_HOME: "no member sends troops to {who} after all, and the decision of {whose} is not carried out",
+    Ground.OVERTAKEN: "no troops reach {who}: the crisis ends first, and {whose} calls its force off",
+    Ground.CALLED_OFF: "no troops reach {who}: {whose} calls its force off",
+}, context="chronicle")  # fmt: skip
+"""Templates for an approved force that never came. `STAYED_HOME` replaces the first if any member was asked for troops."""
+STAYED_HOME = Message(
+    "no member sends troops to {who} after all: {states} {states:sg=stays|pl=stay} at home", context="chronicle"
+)
 SEQUELS = (kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_ALIENATED)
 """Event kinds that complete the line on a change of leader or on an exit."""
 REMEMBERED = 100.0
@@ -79,6 +93,10 @@ class Matter:
     """The narrator's words for its first row, if it has any."""
     motives: list[np.record] = field(default_factory=list)
     """For members that go: the `E_ALIENATED` rows that say why."""
+    setbacks: list[np.record] = field(default_factory=list)
+    """For a force: the rows of the members that were asked for troops and sent none, and that of its recall."""
+    refusal: Refusal | None = None
+    """For a force that never came: why not."""
 
 
 def closed_on(matter: Matter) -> int | None:
@@ -194,7 +212,7 @@ class MatterGrouper:
             return  # an event that ends one fight does not say that the war goes on
         elif self.is_small(row) or (kind in OF_AN_APPEAL and self.take_appeal(row)):
             return
-        elif kind in (kinds.E_MOBILISED, kinds.E_ARRIVED, kinds.E_HALF_STRENGTH, kinds.E_LEAVING, kinds.E_GONE):
+        elif kind in OF_A_FORCE:
             self.take_force(row)
         elif kind in (kinds.E_CRISIS_ENDED, kinds.E_NO_APPEAL) and (kind, int(row.subject)) in self.said:
             return
@@ -374,8 +392,6 @@ class MatterGrouper:
 
     def take_force(self, row: np.record) -> None:
         """Process a row about a force: its deployment with all contingents, or its withdrawal."""
-        if row.kind == kinds.E_LEAVING:
-            return
         same = [one for one in self.matters if one.is_open and one.rows[0].kind == kinds.E_MOBILISED]
         matter = next((one for one in same if one.rows[0].subject == row.subject), None)
         if row.kind == kinds.E_MOBILISED:
@@ -383,18 +399,34 @@ class MatterGrouper:
             self.add(row, is_open=True).unions = {state: union for union, members in self.armies.items() for state in members}
         elif row.kind == kinds.E_ARRIVED and matter is not None:
             matter.rows.append(row)
+        elif row.kind in (kinds.E_CONTRIBUTION_REFUSED, kinds.E_LEAVING) and matter is not None:
+            matter.setbacks.append(row)
         elif row.kind == kinds.E_HALF_STRENGTH and matter is not None:
             matter.days_to_half = int(row.value)
         elif row.kind == kinds.E_GONE:
             self.forces.pop(int(row.subject), None)
             if matter is not None:
                 matter.is_open = False
-                if len(matter.rows) == 1 and row.value < 1.0:
-                    matter.text = translate(NOBODY_WENT, self.language, who=self.state(row.who), whose=self.called(row))
+                if self.take_absence(matter, row):
                     return
             withdrawal = self.add(row)
             if (row.organisation, row.who) in self.forces.values():
                 withdrawal.sentence = translate(ONE_WITHDRAWN, self.language, who=self.state(row.who), whose=self.called(row))
+
+    def take_absence(self, matter: Matter, gone: np.record) -> bool:
+        """Word why a force that is `gone` never came. Return False if some of it did."""
+        recalled = (matter.setbacks or [gone])[-1].day
+        is_over = any(
+            matter.day <= day <= recalled and self.crises[crisis].who == gone.who
+            for crisis, day in self.over.items()
+            if crisis in self.crises
+        )
+        refusal = matter.refusal = refusal_of(force=[*matter.rows, *matter.setbacks, gone], is_over=is_over)
+        if refusal is not None:
+            template, states = NOBODY_CAME[refusal.ground], refusal.state_names(self.names, self.language)
+            values = {"who": self.state(gone.who), "whose": self.called(gone), "states": states}
+            matter.text = translate(STAYED_HOME if states else template, self.language, **values)
+        return refusal is not None
 
     def take_exercise(self, row: np.record) -> None:
         """Process a row about an exercise, grouping it with the absentees."""

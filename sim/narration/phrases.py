@@ -73,43 +73,6 @@ OVER = translatable({
 }, context="chronicle")  # fmt: skip
 """Templates for the end of a crisis, by kind."""
 
-(
-    CALM, PASSED, STAND_OFF, REPELLED, PREVAILED, TRUCE, PUT_DOWN, QUIET, KEPT, LOST_AGAIN, IN_POWER, TOPPLED, COMPROMISE,
-    WAR_WON,
-) = range(len(theatre.OUTCOMES), len(theatre.OUTCOMES) + 14)  # fmt: skip
-"""Additional endings, used where the wording of a theatre outcome would be misleading.
-
-A government that survives unrest has not "held ground". Without deaths there was a danger or a stand-off, not a fight. An
-unsuccessful attacker has failed, however far the defender advanced, and after more than a year the defender has won a war.
-Winning undelimited territory does not take land from the other side. A border clash ends in a truce, not a settlement. After a
-coup, the defenders are those who seized power. A government whose successor has been reported is not reported to fall again.
-"""
-ENDINGS = translatable({
-    theatre.HELD_OUT: ("{who} holds its ground",),
-    CALM: ("order returns in {who}",),
-    COMPROMISE: ("a compromise ends the unrest in {who}",),
-    PASSED: ("the danger to {who} passes",),
-    STAND_OFF: ("the stand-off between {whom} and {who} calms down",),
-    REPELLED: ("the attack by {whom} fails", "{who} holds its ground"),
-    WAR_WON: ("{who} wins the war with {whom}", "{who} holds its ground"),
-    PREVAILED: ("{whom} prevails", "{who} loses"),
-    PUT_DOWN: ("the government of {who} prevails",),
-    QUIET: ("the attacks in {who} end",),
-    KEPT: ("those who seized power in {who} keep it",),
-    LOST_AGAIN: ("those who seized power in {who} lose it",),
-    TOPPLED: ("the struggle in {who} ends with the old government gone",),
-    IN_POWER: ("the government of {who} stays in power",),
-    TRUCE: ("a truce ends the fighting between {whom} and {who}", "a truce ends the fighting in {who}"),
-    theatre.SETTLED: ("a settlement ends the fighting between {whom} and {who}", "a settlement ends the fighting in {who}"),
-    theatre.FROZEN_LINE: (
-        "the fighting between {whom} and {who} stops where the troops stand",
-        "the fighting in {who} stops where the troops stand",
-    ),
-    theatre.TERRITORY_LOST: ("{who} loses territory to {whom}", "{who} loses territory"),
-    theatre.GOVERNMENT_FALLEN: ("the government of {who} falls",),
-}, context="chronicle")  # fmt: skip
-"""Templates for each outcome of a crisis fought in a theatre."""
-
 FOLDED = translatable((
     "the earlier fighting between {whom} and {who} becomes part of this war[ ({troops} dead so far)]",
     "the earlier fighting in {who} becomes part of this war[ ({troops} dead so far)]",
@@ -126,10 +89,6 @@ RATIFIED = translatable({
     kinds.E_NOT_RENEWED: "{who} {who:sg=does|pl=do} not ratify the new law and {who:sg=leaves|pl=leave} {organisation}",
 }, context="chronicle")  # fmt: skip
 """Templates for members' responses to a new charter that excludes those who do not ratify it."""
-NOBODY_WENT = Message(
-    "no member sends troops to {who} after all, and the decision of {whose} is not carried out", context="chronicle"
-)
-"""Templates for a force that was approved but received no troops."""
 ONE_WITHDRAWN = Message("{whose} withdraws one of its forces from {who}", context="chronicle")
 """The template for a force that leaves while another of the same organisation stays."""
 BETWEEN = Message("{broker} mediates between {whom} and {who}", context="chronicle")

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from sim.narration.claims import case_name
 from sim.narration.motions import describe_motion
+from sim.narration.refusals import Ground, ground_of
 from sim.narration.rulings import VoteReason, article_of, headline, reasons, verdict_words
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds
@@ -50,6 +51,11 @@ class RulingView(NamedTuple):
     def result(self) -> str:
         """The verdict in English words."""
         return verdict_words(self.verdict, self.claim is not None)
+
+    @property
+    def ground(self) -> Ground | None:
+        """Why the motion failed, or None if it passed."""
+        return ground_of(kinds.VERDICTS.index(self.verdict), self.no > 0, self.refused is not None)
 
     @property
     def passed(self) -> bool:

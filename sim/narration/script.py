@@ -2,24 +2,8 @@
 
 import numpy as np
 
-from sim.narration.phrases import (
-    CALM,
-    COMPROMISE,
-    IN_POWER,
-    KEPT,
-    LOST_AGAIN,
-    PASSED,
-    PREVAILED,
-    PUT_DOWN,
-    QUIET,
-    REPELLED,
-    STAND_OFF,
-    TRUCE,
-    WAR_WON,
-)
+from sim.narration.outcomes import ending_of
 from sim.rules.vocab import kinds
-from sim.rules.vocab.calendar import DAYS_IN_YEAR
-from sim.rules.vocab.theatre import GOVERNMENT_FALLEN, HELD_OUT, SETTLED, TERRITORY_LOST
 from sim.rules.world.layout import World
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
@@ -102,13 +86,6 @@ def recognitions(scenario: Scenario, names: Names, language: str) -> dict[tuple[
     return found
 
 
-HELD = {
-    kinds.UNREST: CALM, kinds.INSURGENCY: PUT_DOWN, kinds.AGGRESSION: REPELLED, kinds.TERROR: QUIET, kinds.COUP: KEPT,
-    kinds.ATROCITIES: IN_POWER,
-}  # fmt: skip
-"""The ending to report, by crisis kind, when the original holder keeps its positions."""
-
-
 def outcome_to_tell(begun: np.record, ended: np.record, is_open_land: bool) -> np.record:
     """Return a copy of a crisis's `E_OUTCOME` row whose sentence fits its kind. The arguments are those of `ending_of`."""
     row = ended.copy()
@@ -116,24 +93,3 @@ def outcome_to_tell(begun: np.record, ended: np.record, is_open_land: bool) -> n
     if begun.detail not in (kinds.AGGRESSION, kinds.BORDER_CLASH):
         row.whom = -1  # an internal conflict, even if it had a foreign sponsor
     return row
-
-
-def ending_of(begun: np.record, ended: np.record, is_open_land: bool = False) -> int:
-    """Return the ending to report for a crisis: a theatre outcome, or one of the additional endings in `sim.narration.phrases`.
-
-    `is_open_land` is true if the territory belongs to no member and has no agreed border.
-    """
-    kind, outcome = int(begun.detail), int(ended.detail)
-    if outcome == HELD_OUT and kind == kinds.AGGRESSION and ended.day - begun.day > DAYS_IN_YEAR:
-        return WAR_WON
-    if outcome == HELD_OUT:
-        return PASSED if kind == kinds.INSURGENCY and ended.value < 1.0 else HELD.get(kind, HELD_OUT)
-    if outcome == SETTLED and kind == kinds.BORDER_CLASH:
-        return STAND_OFF if ended.value < 1.0 else TRUCE
-    if outcome == SETTLED and kind == kinds.UNREST:
-        return COMPROMISE
-    if outcome == SETTLED and kind == kinds.TERROR:
-        return QUIET
-    if outcome == GOVERNMENT_FALLEN and kind == kinds.COUP:
-        return LOST_AGAIN
-    return PREVAILED if outcome == TERRITORY_LOST and is_open_land else outcome

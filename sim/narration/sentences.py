@@ -13,6 +13,7 @@ from sim.narration.front_captures import find_place, name_place
 from sim.narration.history_phrases import ALARMS, OF_LIVING_HISTORY, POSTPONED, SETTLEMENTS, SUCCESSION
 from sim.narration.motions import finding_words, motion_phrase
 from sim.narration.names import date_text, describe_clause, instrument_words, sentence_case, state_in_sentence, state_or
+from sim.narration.outcomes import ENDINGS
 from sim.narration.templates import CONTEXT, fill_template
 from sim.rules.vocab import deals, kinds
 from sim.rules.vocab.contingents import AFTER_LOSSES
@@ -102,6 +103,12 @@ def crisis_words(context: EventContext) -> str:
 def strength_words(context: EventContext) -> str:
     """Format a strength: from 0 to 1 in the chronicle, and out of 100 on the screens."""
     return f"{100 * context.row.value:.0f}" if context.of_hundred else format_number(context.row.value, context.language, 2)
+
+
+def share_words(context: EventContext) -> str:
+    """Format a share. One that is reported because it falls short of the whole is never rounded up to 100 %."""
+    is_shortfall = context.row.kind in (kinds.E_BUDGET_SHORT, kinds.E_AMENDED)
+    return percent(min(float(context.row.value), 0.99) if is_shortfall else float(context.row.value))
 
 
 def script_text(names: Names, sort: str, event: int, number: int | None = None, language: str = "en") -> str:
@@ -200,7 +207,7 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "strength": strength_words,
     "odds": lambda context: odds_words(float(context.row.value), context.language),
     "recorded": lambda context: odds_words(int(context.row.detail) / THOUSANDTHS, context.language),
-    "share": lambda context: percent(float(context.row.value)),
+    "share": share_words,
     "troops": lambda context: format_number(context.row.value, context.language) if context.row.value >= 0.5 else "",
     "clause": lambda context: (
         ""
@@ -209,7 +216,7 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     ),
     "threat": lambda context: fill_first_complete((phrases.THREATS[int(context.row.whom >= 0)],), context),
     "exit": lambda context: translate(phrases.EXITS.get(int(context.row.detail), ""), context.language),
-    "ending": lambda context: fill_first_complete(phrases.ENDINGS.get(int(context.row.detail), ()), context),
+    "ending": lambda context: fill_first_complete(ENDINGS[int(context.row.detail)].templates, context),
     "claim": lambda context: fill_first_complete(phrases.CLAIMS[int(context.row.detail)], context),
     "base": name_of("bases"),
     "piece": lambda context: name_of("pieces")(context) or translate("a piece of land", context.language),

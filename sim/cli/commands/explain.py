@@ -52,7 +52,9 @@ def command(
     quiet: QuietOption = False,
     agents: AgentsOption = None,
 ) -> int:
-    """Summarise a crisis with each member's reason and the article. Tables of motives, and of what would flip each vote, follow.
+    """Summarise a crisis with each member's reason and the article, and list the rulings on it.
+
+    The number of a ruling shows each member's motives in logits, and what would flip its vote.
 
     For an event that did not happen, show what cancelled it, or which of its conditions was false, and when.
 
@@ -96,8 +98,9 @@ def command(
     names = start.names.with_renames(told)
     notes = notes_about(decision, course_notes(told, names), start.scenario) if decision else []
     notes += FinishedRun(start, seed, told, rulings).exit_notes(decision) if decision else []
-    if decision is not None and chosen and not as_json:
-        show_wrapped("\n".join(map(single_line, summarise_crises(start, seed, chosen, told, rulings))) + "\n")
+    is_numbered = decision is not None and decision.removeprefix("#").isdigit() and decision not in start.scenario.events
+    if decision and chosen and not as_json and (story := summarise_crises(start, seed, chosen, told, rulings, not is_numbered)):
+        show_wrapped("\n".join(map(single_line, story)) + "\n")
     helps = [one for one in own_help_decisions(told, names) if decision and one.is_about(decision)]
     findings = [*((note, note.describe()) for note in (*notes, *helps)), *((risk, describe_risk(risk, names)) for risk in risks)]
     for finding, lines in sorted(findings, key=lambda one: one[0].day):
@@ -119,7 +122,7 @@ def command(
         trace = CrisisTrace(first_day(start, seed, quiet), start.names, days_of_crises(chosen, told))
     if invited and not as_json:
         show_wrapped("\n".join(invited) + "\n")
-    (write_rulings if as_json else show_rulings)(chosen, names, trace)
+    write_rulings(chosen, names, trace) if as_json else show_rulings(chosen, names, trace, is_numbered)
     return DONE
 
 
@@ -146,9 +149,9 @@ def write_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace 
         write_json(values)
 
 
-def show_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace | None") -> None:
+def show_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace | None", with_votes: bool) -> None:
     """Print each decision's headline and, with a trace, its details. Troops that one ground rules out share a line."""
-    from sim.narration.rulings import article_of, describe_claim, headline
+    from sim.narration.rulings import article_of, describe_claim, headline, leanings, reasons
     from sim.rules.vocab import kinds
 
     def ground(one: "Ruling") -> tuple[int, ...]:
@@ -166,9 +169,13 @@ def show_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace |
             continue
         for line in describe_claim(ruling, trace.claims[serial]) if serial in trace.claims else ():
             show_wrapped(single_line(line))
-        show_wrapped("") if others else show_votes(ruling, names)
+        if with_votes:
+            show_votes(ruling, names)
         if (reaction := reaction_to(ruling, trace)) is not None:
-            show_wrapped("\n".join(reaction.describe()) + "\n")
+            show_wrapped("\n".join(reaction.describe()))
+    voted = (one for one in chosen if reasons(one, renamed) or leanings(one, renamed))
+    if trace is not None and not with_votes and (first := next(voted, None)) is not None:
+        show_wrapped(f"\nFor each member's motives, explain a ruling by its number, such as {int(first.ruling.serial)}.")
 
 
 def explain_without_ruling(start: "Start", decision: str | None, seed: int, as_json: bool, invited: Sequence[str] = ()) -> int:
@@ -204,21 +211,18 @@ def is_about(ruling: "Ruling", decision: str, names: "Names") -> bool:
 
 
 def show_votes(ruling: "Ruling", names: "Names") -> None:
-    """Print a table of votes: choice, probability of a yes, strongest motives and what would flip it."""
+    """Print each vote with its reason, the probability of a yes, the strongest motives and what would flip it."""
+    from sim.narration.crisis_story import WIDTH
     from sim.narration.rulings import in_plain_words, leanings, reasons
 
-    rows = reasons(ruling, names) or leanings(ruling, names)
-    if not rows:
-        show_wrapped("   ruled inadmissible, or granted as of right, without a vote\n")
-        return
-    cells = []
-    for reason in map(in_plain_words, rows):
-        own = names.words("motives", reason.state)
-        shown = [term for rank, term in enumerate(reason.terms) if rank < MOTIVES or term[0] == own]
-        motives = ", ".join(f"{name} {value:+.2f}" for name, value in shown if value)
-        cells.append(
-            (reason.state, reason.choice if reason.choice != "none" else "-", f"{reason.probability:.2f}", motives, reason.flip)
-        )
-    head = ("state", "vote", "P(yes)", "strongest motives (logits)", "what would flip it")
-    TableOutput().table(head, cells, right=(2,))
-    show_wrapped("")
+    page, votes = TableOutput(WIDTH), reasons(ruling, names) or leanings(ruling, names)
+    if not votes:
+        page.line("   ruled inadmissible, or granted as of right, without a vote")
+    for vote in map(in_plain_words, votes):
+        own = names.words("motives", vote.state)
+        shown = [term for rank, term in enumerate(vote.terms) if rank < MOTIVES or term[0] == own]
+        choice = "sounded out" if vote.choice == "none" else vote.choice
+        heading = f"  {names.text('states', names.state(vote.state))}: {choice}, P(yes) {vote.probability:.2f}"
+        page.line(f"{heading}; {vote.reason}" if vote.reason else heading, hanging=6)
+        page.line(f"      logits: {', '.join(f'{name} {value:+.2f}' for name, value in shown if value)}", hanging=2)
+        page.line(f"      {vote.flip}", hanging=2)

@@ -108,18 +108,23 @@ class _Layout:
         shown, others = self.answer.members[:most], self.answer.members[most:]
         if not shown:
             return
-        rows = [("", "yes", "no", "sends troops", "its usual reason"), *map(_member_cells, shown)]
+        rows = [("", "yes", "abstain", "no", "sends troops", "its usual reason"), *map(_member_cells, shown)]
         kept = [column for column in zip(*rows, strict=True) if any(column[1:])]
         widths = [max(map(columns, column)) for column in kept]
+        indent = sum(widths[:-1]) + 2 * len(widths[1:])
         for row in zip(*kept, strict=True):
-            yield from self._text(
-                "  ".join(map(set_cell_size, row, widths)).rstrip(), 2, hanging=sum(widths[:-1]) + 2 * len(widths[1:])
-            )
+            lines = self._text("  ".join(map(set_cell_size, row, widths)).rstrip(), 2, hanging=indent)
+            # `wrap` indents by at most half of the screen, which would put the rest of a reason under the numbers.
+            rest = (" " * min(indent, self.width - columns(line.text.lstrip())) + line.text.lstrip() for line in lines[1:])
+            yield from (lines[0], *map(Line, rest))
         yield from self._text(f"The page lists {counted(len(others), 'more member')}." if others else "")
 
     def _ends(self) -> Iterator[Line]:
         for end in self.answer.ends:
-            yield from self._text(f"{end.title}: {', '.join(map(str, _largest(end.outcomes, 2)))}; {end.dead}", 2, hanging=2)
+            text = f"{end.title}: {', '.join(map(str, _largest(end.outcomes, 2)))};"
+            lines = self._text(f"{text} {end.dead}", 2, hanging=2)
+            is_toll_split = end.dead not in lines[-1].text
+            yield from [*self._text(text, 2, hanging=2), *self._text(end.dead, 1, "  ")] if is_toll_split else lines
 
     def _change(self, change: Change) -> Iterator[Line]:
         yield from self._text(f"{change.year:<6}{change.title}".lstrip(), 2, hanging=len(INDENT))
@@ -130,8 +135,8 @@ class _Layout:
 def _member_cells(member: Member) -> tuple[str, ...]:
     sends = f"{roughly(member.troops)} in {percentage(member.sends)} %" if member.sends else ""
     shares = {one.label: f"{percentage(one.value)} %" for one in member.ballots}
-    yes, no = (shares.get(ballot, "0 %" if shares else "") for ballot in ("yes", "no"))
-    return short_title(_safe(member.name), LONGEST_NAME), yes, no, sends, _safe(member.reason)
+    yes, abstains, no = (shares.get(ballot, "0 %" if shares else "") for ballot in ("yes", "abstains", "no"))
+    return short_title(_safe(member.name), LONGEST_NAME), yes, abstains, no, sends, _safe(member.reason)
 
 
 def _side(side: Side) -> str:

@@ -1,11 +1,11 @@
 """Word an appeal to a council in the past tense: the request, what stood in its way, and the result."""
 
 from sim.game.article.words import say
-from sim.narration.appeals import ADOPTED, FORTNIGHT, MANY, TWO_MONTHS, AppealSummary, abstainers, objectors
+from sim.narration.appeals import ADOPTED, FORTNIGHT, TWO_MONTHS, AppealSummary
 from sim.narration.names import instrument_words
+from sim.narration.refusals import MANY, Ground
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds, law
-from sim.utils.language.translation import list_names
 
 REASONS = {
     getattr(kinds, name): f"reason {name}"
@@ -14,6 +14,18 @@ REASONS = {
         "NO_MANDATE", "TARGET_IS_AGGRESSOR", "NO_ARMED_ATTACK", "PARTICIPATION_FROZEN",
     )
 }  # fmt: skip
+WITHOUT_NAMES = {
+    Ground.CHARTER: "ruled out", Ground.TOO_LATE: "too late", Ground.ABSENCE: "no quorum", Ground.VETO: "vetoed",
+    Ground.OBJECTION: "outvoted", Ground.OUTVOTED: "too few ayes", Ground.TOO_FEW_AYES: "too few ayes", Ground.UNPAID: "unpaid",
+    Ground.WITHDRAWN: "dropped", Ground.WITHDRAWN_UNPAID: "dropped unpaid", Ground.STAYED_HOME: "nobody went",
+    Ground.OVERTAKEN: "overtaken", Ground.CALLED_OFF: "called off",
+}  # fmt: skip
+"""The phrase for each ground of a refusal."""
+WITH_NAMES = {
+    Ground.VETO: ("blocked", 1), Ground.OBJECTION: ("blocked", MANY), Ground.TOO_FEW_AYES: ("abstained", MANY),
+    Ground.WITHDRAWN: ("dropped over", MANY),
+}  # fmt: skip
+"""The phrases that name the states behind a ground, and how many at most. Of several noes, any may be the veto."""
 REQUESTS = 3
 """The number of ways to word a request."""
 
@@ -69,19 +81,13 @@ def _obstacle(appeal: AppealSummary) -> str:
 
 
 def _defeat(appeal: AppealSummary, one: Ruling) -> str:
-    language, row = appeal.language, one.ruling
-    if row.reason > 0:
-        return say(language, "ruled out", reason=say(language, REASONS.get(int(row.reason), "reason other")))
-    keys = {kinds.WITHDRAWN: "dropped", kinds.NOBODY_PAYS: "unpaid", kinds.NO_QUORUM: "no quorum", kinds.NO_VERDICT: "too late"}
-    against = objectors(one, appeal.names, language)
-    if row.verdict == kinds.VETOED and len(against) > 1:  # the ruling does not record whose no was the veto
-        return say(language, "vetoed")
-    if len(against) <= MANY and row.verdict == kinds.NOT_ENOUGH_YES:
-        states = [] if against else abstainers(one, appeal.names, language)
-        return say(language, "abstained" if states else "too few ayes", states=list_names(states, language))
-    if int(row.verdict) in keys or not against:
-        return say(language, keys.get(int(row.verdict), "no quorum"))
-    return say(language, "outvoted" if len(against) > MANY else "blocked", n=len(against), states=list_names(against, language))
+    """Return why a motion failed."""
+    language, refusal = appeal.language, appeal.refusal(one)
+    key, most = WITH_NAMES.get(refusal.ground, ("", 0))
+    if 0 < len(refusal.states) <= most:
+        return say(language, key, states=refusal.state_names(appeal.names, language))
+    reason = say(language, REASONS.get(int(one.ruling.reason), "reason other"))
+    return say(language, WITHOUT_NAMES[refusal.ground], n=len(refusal.states), reason=reason)
 
 
 def _unasked(appeal: AppealSummary) -> list[str]:

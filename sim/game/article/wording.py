@@ -5,21 +5,21 @@ from collections.abc import Callable, Iterable
 
 import numpy as np
 
-from sim.game.article.appeals import appeal_clauses
+from sim.game.article.appeals import WITHOUT_NAMES, appeal_clauses
 from sim.game.article.items import AUTHORED, LEADER_CHANGES, Collector, Item
 from sim.game.article.roster import Roster
 from sim.game.article.timeline import Timeline
 from sim.game.article.words import say
-from sim.narration import phrases
-from sim.narration.appeals import ADOPTED, MANY, objectors
+from sim.narration.appeals import ADOPTED, objectors
 from sim.narration.deals import payment_words, term_words
 from sim.narration.history_phrases import MOTIVES, OF_LIVING_HISTORY
 from sim.narration.motions import AGAINST
 from sim.narration.names import FIRST_DECLARED, describe_clause
 from sim.narration.narrator import strongest_motives
+from sim.narration.outcomes import ENDINGS, ending_of
 from sim.narration.phrases import with_article
-from sim.narration.script import ending_of
-from sim.rules.vocab import deals, kinds, theatre
+from sim.narration.refusals import MANY
+from sim.rules.vocab import deals, kinds
 from sim.rules.vocab.contingents import AFTER_LOSSES
 from sim.scenario.models.effects import bodies, unconditional
 from sim.scenario.models.effects.diplomacy import Leader
@@ -56,14 +56,6 @@ ROUTINE_ORDERS = {
 """Orders for convoys, garrisons and budgets, which a government may give many times over."""
 WITH_SECOND_STATE = ("base", "split", "merged", "settled", "realigned", "escalated", "ceasefire", "backed")
 RATIFICATIONS = {kinds.E_RENEWED: "ratified", kinds.E_NOT_RENEWED: "not ratified"}
-ENDINGS = {
-    theatre.HELD_OUT: "held", phrases.CALM: "calm", phrases.COMPROMISE: "compromise", phrases.PASSED: "passed",
-    phrases.WAR_WON: "repelled",
-    phrases.STAND_OFF: "stand-off", phrases.REPELLED: "repelled", phrases.PREVAILED: "prevailed", phrases.PUT_DOWN: "put down",
-    phrases.QUIET: "quiet", phrases.KEPT: "kept", phrases.LOST_AGAIN: "lost again", phrases.IN_POWER: "in power",
-    phrases.TRUCE: "truce", theatre.SETTLED: "settled", theatre.FROZEN_LINE: "frozen", theatre.TERRITORY_LOST: "lost",
-    theatre.GOVERNMENT_FALLEN: "fallen",
-}  # fmt: skip
 BETWEEN_STATES = (kinds.AGGRESSION, kinds.BORDER_CLASH)
 WAR = 1000.0
 """Deaths from which a conflict is called a war."""
@@ -257,9 +249,9 @@ class Wording:
             return [say(self.language, "widens")]
         if (opened := self.collector.crises.get(serial)) is None:
             return []
-        key = ENDINGS.get(ending_of(opened, row, serial in self.collector.fought_over))
+        key = ENDINGS[ending_of(opened, row, serial in self.collector.fought_over)].id
         is_between = opened["detail"] in BETWEEN_STATES and opened["whom"] >= 0
-        if key is None or (key == "passed" and row["value"] < 1.0):
+        if key == "running" or (key == "passed" and row["value"] < 1.0):
             return []
         key = "lost" if key == "prevailed" and not is_between else key
         if self._is_retold(item, key):
@@ -286,7 +278,11 @@ class Wording:
         force = self.roster.forces[int(item.first["subject"])]
         item.rows[1:] = force.arrivals
         if not (parts := force.contingents()):
-            return [self._say("raises" if force.gone is None else "nobody went", item)]
+            refusal, names = item.matter.refusal, self.timeline.names.on(item.day)
+            if refusal is not None and refusal.states:
+                return [self._say("stayed home", item, states=refusal.state_names(names, self.language))]
+            key = "nobody went" if refusal is None else WITHOUT_NAMES[refusal.ground]
+            return [self._say("raises" if force.gone is None else key, item)]
         troops, senders = format_number(force.troops, self.language), [state for state, _ in parts]
         is_one_army = all(state in item.matter.unions or state in self.roster.own_governments for state in senders)
         names, organisation = self.timeline.names, int(item.first["organisation"])

@@ -12,6 +12,7 @@ from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
 from sim.narration.names import sentence_case
+from sim.narration.outcomes import outcome_label
 from sim.narration.theatres import TheatreView
 from sim.rules.compiler import call
 from sim.rules.fights.prospects import SPENT
@@ -32,14 +33,11 @@ UNIT_NAMES = {
     words.LAND: (Message("Garrison"), Message("First brigade"), Message("Second brigade")),
 }
 """The names of a side's three formations by the challenger's aim. Other aims use those of a war over land."""
-TAKER_TITLES = {
-    "held": Message("{place} holds out"), "territory_lost": Message("{place} is ours"),
-    "government_fallen": Message("The government falls"),
-}  # fmt: skip
+TAKER_TITLES = {"held": Message("{place} holds out"), "territory_lost": Message("{place} is ours")}
 """The titles of outcomes that differ for the challenger."""
 NAMED = {
     "held": (("held",), Message("The attackers have left")),
-    "territory_lost": (("lost", "given_up"), Message("Territory is ceded")),
+    "territory_lost": (("lost", "given_up"), outcome_label(words.TERRITORY_LOST).title),
 }
 """The fates (`battle_summary.FATES`) of the location that an outcome is named after, and its title if there is none."""
 MORALE_CAUSES = {

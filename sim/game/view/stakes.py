@@ -13,21 +13,20 @@ from sim.game.view.motions import Motions
 from sim.game.view.situation import format_money
 from sim.game.view.slow_query import slow_query
 from sim.narration.clauses import declared_clauses
+from sim.narration.outcomes import outcome_label
 from sim.rules.vocab import kinds
+from sim.rules.vocab.theatre import HELD_OUT, OUTCOMES
 from sim.rules.world.law import FIRST_DECLARED
 from sim.utils.language.messages import Message
 from sim.utils.language.translation import format_number, translate
 
 TITLES = {
+    **{name: outcome_label(outcome).title for outcome, name in enumerate(OUTCOMES)},
     "held": Message("{place} holds"),
-    "settled": Message("A settlement"),
-    "frozen_line": Message("A frozen front line"),
     "territory_lost": Message("{place} is lost"),
-    "government_fallen": Message("The government falls"),
-    "running": Message("No end in sight"),
     "protest held": Message("Order returns to {place}"),
     "protest settled": Message("A deal with the protesters"),
-    "power held": Message("The government holds"),
+    "power held": outcome_label(HELD_OUT).title,
     "pogrom held": Message("The killing in {place} ends"),
     "clash held": Message("The border holds"),
     "clash settled": Message("Both sides go home"),
@@ -40,7 +39,7 @@ TITLES = {
     "attacker withdraws": Message("The attacker withdraws"),
     "attacker presses on": Message("The attacker presses on"),
 }
-"""The title of each `Consequence`. That of a fight's end may depend on the challenger's aim (`sim.rules.vocab.theatre.AIMS`)."""
+"""The title of each `Consequence`. That of a fight's end may name a place, and depend on the challenger's aim."""
 LIVES, PART = 5.0, 0.05
 """The least difference in deaths between the two forecasts that is reported, as a count and as a fraction."""
 TROOPS = tuple(kinds.INSTRUMENTS[one] for one in kinds.TROOPS)

@@ -5,6 +5,7 @@ from typing import Literal, NamedTuple
 
 import numpy as np
 
+from sim.narration.refusals import BLOCKS, refusal_of
 from sim.rules.charter.appeals import BY_STRENGTH
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import deals, kinds
@@ -134,14 +135,15 @@ class Episode(NamedTuple):
     @property
     def answer(self) -> Answer:
         """What came of it at the council."""
-        vote = self.deciding_vote
         if self.granted in kinds.TROOPS:
             return "troops" if self.contingents or self.was_recalled or self.ending is None else "promised"
-        if vote is not None and is_about_troops(vote) and vote.ruling.verdict not in ADOPTED:
+        vote = self.deciding_vote
+        refusal = refusal_of(vote)
+        if vote is not None and refusal is not None and is_about_troops(vote):
             return "blocked"
         if self.asked in kinds.TROOPS and self.bar:
             return "ruled out"
-        if vote is not None and self.appeal is not None and vote.ruling.verdict in (kinds.OBJECTION, kinds.VETOED):
+        if refusal is not None and self.appeal is not None and refusal.ground in BLOCKS:
             return "blocked"
         if self.appeal is None and self.granted not in LESSER_HELP:
             return "no appeal"

@@ -92,12 +92,13 @@ def usual_reason(motive: str, is_for: bool, is_attack: bool, *, voter: str, targ
         ("merits", False): "it sees only a border incident" if is_attack else "it sees no foreign hand",
         ("solidarity", True): f"it is a friend of {target}",
         ("solidarity", False): f"it is no friend of {target}",
+        ("reciprocity", True): f"it owes {target} a favour",
         ("promises", True): f"it sides with {target}",
         ("promises", False): f"it is cool towards {target}",
         ("anticipation", True): "its standing as leader is at stake" * (voter == patron),
         ("ties to aggressor", False): "it is the other party"
         if voter == aggressor
-        else aggressor and f"it has ties to {aggressor}",
+        else aggressor and f"it wants no quarrel with {aggressor}",
         ("shared threat", True): f"it fears {aggressor} too" * bool(aggressor and is_attack),
     }
     if motive not in MOTIVES:
@@ -163,7 +164,8 @@ def _of_aggressor(motive: str, is_for: bool, parties: Parties, names: Names, lan
     if motive == "ties to aggressor" and parties.aggressor == parties.voter:
         return translate("it is the other party", language)
     if motive == "ties to aggressor" and state:
-        return translate("it has ties to {state}", language, state=state)
+        # The motive grows from any goodwill, even from mere agreement at the UN, so "ties" would claim too much.
+        return translate("it wants no quarrel with {state}", language, state=state)
     if motive == "shared threat" and state and is_for and parties.kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
         return translate("it fears {state} too", language, state=state)
     return ""

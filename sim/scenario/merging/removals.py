@@ -42,7 +42,7 @@ def with_followers(base: MergedSource, gone: Iterable[str]) -> set[str]:
     events = base.data.get("events")
     found = set(gone)
     while isinstance(events, dict):
-        more = {name for name, event in events.items() if isinstance(event, dict) and event.get("after") in found} - found
+        more = {name for name, event in events.items() if isinstance(event, dict) and str(event.get("after")) in found} - found
         if not more:
             break
         found |= more

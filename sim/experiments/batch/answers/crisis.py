@@ -13,6 +13,8 @@ from sim.experiments.formatting.numbers import humanise, percentage
 from sim.narration.names import sentence_case
 from sim.narration.phrases import with_article
 from sim.narration.positions.reasons import usual_reason
+from sim.narration.refusals import Ground, ground_of
+from sim.rules.vocab.kinds import VERDICTS
 
 DIVIDED = 0.25
 """The share of other ballots from which their reason is given in place of that for a state's usual yes."""
@@ -42,6 +44,7 @@ class CrisisWords:
         self.total: int = self.entry["crises"]
         self.target, self.outcomes = self.name(course["target"]), words.outcome_words(course["kind"])
         self.council: Data = summary.get("councils", {}).get(course["council"], {})
+        self.absences = Counter[str](course.get("absences", {}))  # the summaries of earlier releases lack them
         self.is_in_every_run = self.total == self.entry["runs"] == findings.completed_runs(summary)
         self.title: str = summary["names"]["events"].get(course["event"]) or self._generated_title()
 
@@ -106,12 +109,22 @@ class CrisisWords:
         adverb = words.how_often(count / self.course["appeals"])
         if answer != "granted":
             return sentence_case(f"{self._refusal(answer, count / self.course['appeals'])}.")
+        if self.absences.total() >= DIVIDED * count:
+            return f"The council {adverb}agrees, but {self._absence(count)}."
         for other, failed in [*self.course["answers"].items()][1:2]:
             if failed >= DIVIDED * self.course["appeals"]:
                 return f"The council {adverb}agrees, but {self._refusal(other, failed / self.course['appeals'])}."
         senders = sorted(self.course["senders"].items(), key=lambda item: -item[1]["troops"])
         usual = [self.name(state) for state, sent in senders if 2 * sent["count"] > count and self.course["request"] == "troops"]
         return f"The council {adverb}agrees" + (f"; {words.briefly(usual)} come{'s' * (len(usual) == 1)}." if usual else ".")
+
+    def _absence(self, cases: int) -> str:
+        """Return a clause on the commonest reason why a granted force does not come, in a sentence about so many cases."""
+        ground, count = self.absences.most_common(1)[0]
+        usual = [state for state, stayed in self.course["absentees"].items() if 2 * stayed > count]
+        names = [self.name(state) for state in sorted(usual, key=lambda state: state != self.council.get("leader"))]
+        states, verb = words.briefly(names) or "every member", "stay" if names[1:] else "stays"
+        return words.ABSENCES[ground].format(states=states, often=words.how_often(count / cases), stay=verb)
 
     def _refusal(self, answer: str, share: float) -> str:
         """Return a clause on what stops the request, which happens in `share` of the cases that the sentence is about."""
@@ -121,7 +134,8 @@ class CrisisWords:
         course = self.course
         if answer == "noes":
             noes = {state: course["votes"][state]["no"] | {"count": count} for state, count in course["blockers"].items()}
-            verb = "votes it down" if next(iter(course["verdicts"])) == "not_enough_yes" else "blocks"
+            ground = ground_of(VERDICTS.index(next(iter(course["verdicts"]))), has_noes=True)
+            verb = "votes it down" if ground is Ground.OUTVOTED else "blocks"
             return self._objection(noes, course["answers"][answer], share, verb)
         if answer == "withdrawn" and course["opponents"]:
             objection = self._objection(course["opponents"], course["answers"][answer], 1.0, "objects")
@@ -178,8 +192,9 @@ class CrisisWords:
         if yes > 1.0 - DIVIDED:
             reason = self._reason(state, "yes")
         elif shares:
-            reason = self._reason(state, max((ballot for ballot in shares if ballot != "yes"), key=shares.__getitem__))
-            reason = f"if not: {reason}" if reason and yes == max(shares.values()) else reason
+            ballot = max((ballot for ballot in shares if ballot != "yes"), key=shares.__getitem__)
+            reason = self._reason(state, ballot)
+            reason = reason and f"{BALLOT_WORDS[ballot][0]}: {reason}"
         ballots = [Share(BALLOT_WORDS[ballot][0], share, BALLOT_WORDS[ballot][1]) for ballot, share in shares.items()]
         name = findings.name_on(self.summary, state, self.entry["date"])
         return Member(state, name, ballots, reason, sent["count"] / self.total, sent["troops"])
@@ -240,7 +255,7 @@ class CrisisWords:
             yield step("Outcome", fate[1], fate[0])
 
     def refusal(self) -> Iterator[str]:
-        """Yield what most often stops the request, unless it seldom fails."""
+        """Yield what most often stops the request, and why a granted force does not come, unless either is rare."""
         course = self.course
         refusals = {answer: count for answer, count in course["answers"].items() if answer != "granted"}
         if (refused := sum(refusals.values())) >= OFTEN * self.total:
@@ -249,6 +264,12 @@ class CrisisWords:
                 refused < words.NEARLY_ALWAYS * course["appeals"]
             )
             yield sentence_case(f"{condition}{self._refusal(answer, count / refused)}.")
+        yield from self.absence()
+
+    def absence(self) -> Iterator[str]:
+        """Yield how often a force is granted but never comes, and why, unless that is rare."""
+        if (count := self.absences.total()) >= OFTEN * self.total:
+            yield f"The force is granted but never comes {self._among(count)}: {self._absence(count)}."
 
     def help_alone(self) -> Iterator[str]:
         """Yield how often only the patron's own troops come, if they ever do."""

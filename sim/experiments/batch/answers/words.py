@@ -5,6 +5,9 @@ from collections.abc import Sequence
 from rich.cells import cell_len, set_cell_size
 
 from sim.experiments.formatting.numbers import percentage
+from sim.narration.outcomes import outcome_label
+from sim.rules.vocab.kinds import CRISIS_KINDS
+from sim.rules.vocab.theatre import OUTCOMES
 
 NEARLY_ALWAYS = 0.9
 """The share from which a sentence needs no adverb."""
@@ -23,6 +26,12 @@ OBSTACLES = {
     "delay": "the council {often}does not decide in time",
     "no_vote": "the request is {often}not put to a vote",
 }
+ABSENCES = {
+    "stayed_home": "{states} {often}{stay} at home",
+    "overtaken": "the crisis {often}ends before any troops arrive",
+    "called_off": "the force is {often}called off before it arrives",
+}
+"""Why a granted force does not come, by the name of the `Ground`."""
 BARS = {
     "domestic affair": "it is a domestic matter",
     "outside treaty territory": "the treaty does not cover that land",
@@ -35,22 +44,14 @@ BARS = {
     "no armed attack": "it is no armed attack",
 }
 """The legal refusals whose stored names do not read as a reason."""
-OF_ANY_FIGHT = {
-    "held": ("government holds", "good"),
-    "settled": ("settlement", "mission"),
-    "running": ("still fighting", "words"),
-    "frozen_line": ("land stays occupied", "partly"),
-    "territory_lost": ("land is given up", "bad"),
-    "government_fallen": ("government falls", "worst"),
-}
+OUTCOME_ORDER = ("held", "settled", "running", "frozen_line", "territory_lost", "government_fallen")
 ATTACKS = ("aggression", "border_clash")
 
 
 def outcome_words(kind: str) -> dict[str, tuple[str, str]]:
-    """Return the label and the tone of each outcome in a kind of crisis. In a coup, the plotters are the side that holds."""
-    if kind == "coup":
-        return OF_ANY_FIGHT | {"held": ("coup stands", "bad"), "government_fallen": ("coup is undone", "good")}
-    return OF_ANY_FIGHT | ({"held": ("attack fails", "good")} if kind in ATTACKS else {})
+    """Return the label and the tone of each outcome in a kind of crisis, from the best for the side that holds."""
+    labels = {name: outcome_label(OUTCOMES.index(name), CRISIS_KINDS.index(kind)) for name in OUTCOME_ORDER}
+    return {name: (label.brief, label.tone) for name, label in labels.items()}
 
 
 def how_often(share: float) -> str:

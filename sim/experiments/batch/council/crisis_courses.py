@@ -19,12 +19,24 @@ from sim.experiments.batch.council.crisis_totals import (
     with_own_help,
 )
 from sim.experiments.batch.parquet import scan_table
+from sim.narration.refusals import Ground, ground_of_force
 
 Data = dict[str, Any]
 Key = tuple[str | None, str, str]
 BALLOTS = ("yes", "abstain", "no")
 CLASSES = tuple(HELP)
-FACTS = ("date", "aggressor", "appealed", "organisation", "sought", "troops_arrived", "own_help_arrived", "outcome", "dead")
+FACTS = (
+    "date",
+    "ended",
+    "aggressor",
+    "appealed",
+    "organisation",
+    "sought",
+    "troops_arrived",
+    "own_help_arrived",
+    "outcome",
+    "dead",
+)
 
 
 class Course:
@@ -35,11 +47,13 @@ class Course:
         self.first_cases: dict[tuple[Any, ...], Data] = {}
 
     def add(self, crisis: Data, motions: Sequence[Data], forces: Sequence[Data]) -> None:
-        """Count one occurrence, with the motions on its request in order, and the forces that arrived."""
+        """Count one occurrence, with the motions on its request in order, and the forces that were raised."""
         help = "troops" if crisis["troops_arrived"] else "own_help" if crisis["own_help_arrived"] else "none"
         answer = self._add_appeal(crisis, motions) if crisis["appealed"] else "no_appeal"
         self.counts["aggressors",][crisis["aggressor"]] += 1
-        self._add_forces(crisis, forces)
+        self._add_forces(crisis, [force for force in forces if force["arrived"] is not None])
+        if answer == "granted" and help != "troops":
+            self._add_absence(crisis, motions, forces)
         if crisis["outcome"] is not None:
             self.counts["outcomes", help != "none"][crisis["outcome"]] += 1
             self.counts["dead", help != "none"][round(crisis["dead"] or 0.0)] += 1
@@ -77,6 +91,23 @@ class Course:
         for state, motive in _listed_motives(motion, "opponents").items():
             self.counts["opponents", request][state] += 1
             self.counts["doubts", request, state][motive] += 1
+
+    def _add_absence(self, crisis: Data, motions: Sequence[Data], forces: Sequence[Data]) -> None:
+        """Count why a granted force was disbanded before any of it arrived.
+
+        The tables do not say who was asked for troops. If nobody gave any, those that voted yes are counted as staying at home.
+        """
+        request = crisis["organisation"], CLASSES[max(0, crisis["wanted"])]
+        own = [force for force in forces if force["organisation"] == crisis["organisation"]]
+        if not own or own[-1]["gone"] is None:
+            return
+        left, ended = own[-1]["left"], crisis["ended"]
+        ground = ground_of_force(left is not None, left is not None and ended is not None and ended <= left)
+        self.counts["absences", request][ground.name.lower()] += 1
+        if ground is Ground.STAYED_HOME:
+            for vote in [motion for motion in motions if motion["is_held"] and not motion["claim"]][-1:]:
+                ayes = {state for state, ballot, _ in _ballots(vote) if ballot == "yes"}
+                self.counts["absentees", request].update(ayes - {crisis["target"]})
 
     def _add_forces(self, crisis: Data, forces: Sequence[Data]) -> None:
         if not forces:
@@ -119,6 +150,7 @@ class Course:
                 for state, count in self.ranked("opponents", request).items()
             },
             "votes": votes,
+            **{name: self.ranked(name, request) for name in ("absences", "absentees")},
             **{name: self.ranked(name) for name in ("sent_by", "rapid_force", "patrons")},
             **{name: self.median(name) for name in ("troops", "days")},
             "senders": {state: {"count": count, "troops": self.median("sent", state)} for state, count in senders},
@@ -174,10 +206,10 @@ def crisis_courses(folder: Path, entries: Sequence[Data]) -> list[Data]:
         crises = with_own_help(crises).filter(is_wanted)
         rows = crises.select(*CRISIS, *KEY, *FACTS, wanted=strength_of("sought"), given=strength_of("response")).collect()
         motions = _by_crisis(_motions_on_request(rows.lazy(), decisions))
-        arrived = _by_crisis(forces.drop_nulls("arrived"))
+        raised = _by_crisis(forces)
         for crisis in rows.iter_rows(named=True):
             key = crisis["seed"], crisis["crisis"]
-            courses[crisis["event"], crisis["kind"], crisis["target"]].add(crisis, motions.get(key, ()), arrived.get(key, ()))
+            courses[crisis["event"], crisis["kind"], crisis["target"]].add(crisis, motions.get(key, ()), raised.get(key, ()))
     return [dict(zip(KEY, key, strict=True)) | course.as_data() for key, course in courses.items()]
 
 

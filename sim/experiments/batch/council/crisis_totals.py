@@ -1,7 +1,7 @@
 """Count from a batch's stored tables, crisis by crisis, who asked for what, who blocked it, what came and how it ended."""
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from datetime import date
 from itertools import accumulate
 from pathlib import Path
@@ -12,6 +12,8 @@ import polars as pl
 from sim.experiments.batch.council.alliance_totals import MILLION
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.parquet import column_names, read_table, scan_table
+from sim.narration.refusals import Ground, ground_of
+from sim.rules.vocab.kinds import NO_VERDICT, VERDICTS
 
 Data = dict[str, Any]
 HELP = {
@@ -23,16 +25,32 @@ HELP = {
     "troops": ("peacekeepers", "rapid_reaction_force", "collective_defence"),
 }
 """The classes of measures, weakest first."""
-VERDICT = pl.col("verdict")
-OBSTACLES = {
-    "noes": VERDICT.is_in(["objection", "vetoed", "not_enough_yes"]) & (pl.col("no") > 0),
-    "too_few_ayes": VERDICT.is_in(["objection", "vetoed", "not_enough_yes", "no_quorum"]),
-    "no_payers": VERDICT == "nobody_pays",
-    "withdrawn": VERDICT == "withdrawn",
-    "charter": pl.col("reason").is_not_null(),
-    "delay": VERDICT.is_null(),
+GROUNDS = {
+    "noes": (Ground.VETO, Ground.OBJECTION, Ground.OUTVOTED),
+    "too_few_ayes": (Ground.TOO_FEW_AYES, Ground.ABSENCE),
+    "no_payers": (Ground.UNPAID,),
+    "withdrawn": (Ground.WITHDRAWN, Ground.WITHDRAWN_UNPAID),
+    "charter": (Ground.CHARTER,),
+    "delay": (Ground.TOO_LATE,),
 }
-"""Why a motion fails. A request gets the first that applies to any of its motions: a lost ruling also makes troops unlawful."""
+"""The names under which a summary stores why a motion fails.
+
+A request gets the first that applies to any of its motions: a lost ruling also makes troops unlawful.
+"""
+
+
+def _fails_on(grounds: Container[Ground | None]) -> pl.Expr:
+    """Return whether each row of the table `decisions` failed on one of some grounds."""
+
+    def is_among(has_noes: bool) -> pl.Expr:
+        verdicts = [name for verdict, name in enumerate(VERDICTS) if ground_of(verdict, has_noes) in grounds]
+        return pl.col("verdict").cast(pl.String).fill_null(VERDICTS[NO_VERDICT]).is_in(verdicts)
+
+    by_verdict = pl.when(pl.col("no") > 0).then(is_among(True)).otherwise(is_among(False))
+    return pl.when(pl.col("reason").is_not_null()).then(Ground.CHARTER in grounds).otherwise(by_verdict)
+
+
+OBSTACLES = {name: _fails_on(grounds) for name, grounds in GROUNDS.items()}
 TABLES = ("crises", "decisions", "deployments")
 KEY = ("event", "kind", "target")
 CRISIS = ("seed", "crisis")

@@ -11,8 +11,11 @@ from sim.experiments.batch.council.crisis_totals import HELP
 from sim.experiments.formatting.numbers import humanise, number, percentage, with_interval
 from sim.experiments.formatting.tables import Block
 from sim.narration.names import sentence_case
+from sim.narration.outcomes import outcome_label
 from sim.narration.phrases import with_article
 from sim.narration.positions.motives import MOTIVES
+from sim.rules.vocab.kinds import CRISIS_KINDS
+from sim.rules.vocab.theatre import OUTCOMES
 
 Data = dict[str, Any]
 CLASSES = (
@@ -35,9 +38,6 @@ WORDS = {
     "rapid_reaction_force": "rapid force",
     "collective_defence": "allied troops",
     "own_help": "patron's own troops",
-    "running": "still fought",
-    "territory_lost": "land lost",
-    "government_fallen": "overthrown",
     **{f"others_{name}": f"others' {name}" for name in HELP},
 }
 """Labels for the stored values that `humanise` would leave unclear or too long."""
@@ -203,14 +203,14 @@ def _gravity(entry: Data) -> float:
 
 
 def label_of(summary: Data, name: str) -> str:
-    """Return the words for a stored value, such as an obstacle, a force or an outcome."""
+    """Return the words for a stored value, such as an obstacle or a force."""
     return (name == "rapid_reaction_force" and summary["charter"]["rapid_force"]) or WORDS.get(name) or humanise(name)
 
 
 def as_told(entry: Data, outcomes: dict[str, int]) -> dict[str, int]:
-    """Return the counts of a crisis's outcomes. Those of a coup are renamed, since its plotters are the side that holds."""
-    names = {"held": "coup_stands", "government_fallen": "coup_undone"} if entry["kind"] == "coup" else {}
-    return {names.get(name, name): count for name, count in outcomes.items()}
+    """Return the counts of a crisis's outcomes by their labels."""
+    kind = CRISIS_KINDS.index(entry["kind"])
+    return {outcome_label(OUTCOMES.index(name), kind).brief: count for name, count in outcomes.items()}
 
 
 def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> CrisisRow:
@@ -230,7 +230,7 @@ def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> Cr
             others = sum(2 * count >= max(noes.values()) for count in noes.values()) - most_objectors
             blocked = shares(noes.items(), most_objectors) + (f" +{others}" if others > 0 else "")
     answers = shares(labelled(_answers(entry)), most)
-    outcomes = shares(labelled(as_told(entry, entry["outcomes"])), most)
+    outcomes = shares(as_told(entry, entry["outcomes"]).items(), most)
     year = "~" * (entry["in_that_year"] < MOSTLY * entry["crises"]) + entry["date"][:4]
     cells = (f"{entry['target']} {asked}", blocked, answers, outcomes or "no fighting")
     title, frequency = _title(summary, entry, year), _in_runs(summary, entry["runs"])

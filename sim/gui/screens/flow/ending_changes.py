@@ -16,7 +16,9 @@ from sim.gui.screens.scene.stage import Card
 from sim.narration import facts
 from sim.narration.facts import Fact, Key
 from sim.narration.names import describe_clause, sentence_case
+from sim.narration.outcomes import outcome_label
 from sim.rules.compiler import call
+from sim.rules.vocab.theatre import OUTCOMES
 from sim.rules.world.law import NUMBER, value_of_clause
 
 GOAL_WORDS = {"won": "reached", "lost": "missed", "open": "still open"}
@@ -31,9 +33,7 @@ MISSING_WORDS = {
 }  # fmt: skip
 """What it means for a history to lack a fact."""
 RESULT_WORDS = {
-    "running": "Still under way", "over": "Ended", "held": "The defenders held", "settled": "Settled by talks",
-    "frozen_line": "The front froze", "territory_lost": "Land changed hands", "government_fallen": "The government fell",
-    HAPPENED: "It happened",
+    **{name: outcome_label(outcome).past for outcome, name in enumerate(OUTCOMES)}, "over": "Ended", HAPPENED: "It happened",
 }  # fmt: skip
 
 

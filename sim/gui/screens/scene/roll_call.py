@@ -8,12 +8,12 @@ from sim.gui.kit.portrait_drawing import Mood
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, MapView, Seat, Spot, Stage, Stance
 from sim.gui.screens.scene.table import MOST_SEATS
-from sim.gui.screens.voting.vote_count import VERDICT_WORDS, ballot_tip, title_of
-from sim.narration.appeals import MANY
+from sim.gui.screens.voting.vote_count import ballot_tip, title_of, verdict_label
 from sim.narration.law import RuleInForce, rule_in_force
 from sim.narration.names import sentence_case
 from sim.narration.phrases import BECAUSE
 from sim.narration.positions.reasons import stated_motive
+from sim.narration.refusals import MANY, Ground
 from sim.narration.ruling_view import RulingView
 from sim.narration.rulings import VoteReason
 from sim.rules.vocab import kinds
@@ -54,17 +54,15 @@ def verdict_of(chamber: Chamber, ruling: RulingView) -> Block:
     """Return the result of a vote."""
     if ruling.refused is not None:
         reason = BECAUSE[kinds.REASONS.index(ruling.refused)]
-        return Block(translate("No vote"), translate("Ruled out"), "danger", translate("Because {reason}", reason=reason))
+        return Block(translate("No vote"), verdict_label(ruling), "danger", translate("Because {reason}", reason=reason))
     if ruling.passed and ruling.claim is not None:
         result = translate("Claim upheld")
     elif ruling.passed and ruling.instrument == "collective_defence" and chamber.article[-1].isdigit():
         result = sentence_case(translate("{article} adopted", article=chamber.article))
     elif ruling.passed:
         result = translate("Adopted")
-    elif ruling.verdict in ("objection", "vetoed") and _objectors(chamber, ruling):
-        result = translate("Vetoed")
     else:
-        result = translate(VERDICT_WORDS[ruling.verdict])
+        result = verdict_label(ruling)
     heading = translate("Roll call, {rule}", rule=rule_name(rule_of(chamber, ruling)))
     heading = translate("An informal count") if ruling.verdict == "withdrawn" else heading
     return Block(heading, result, "good" if ruling.passed else "danger")
@@ -97,7 +95,7 @@ def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
             title = translate("The request is dropped")
         else:
             title = translate("The council agrees" if ruling.passed else "The council refuses")
-        title = translate("The money is not found") if ruling.verdict == kinds.VERDICTS[kinds.NOBODY_PAYS] else title
+        title = translate("The money is not found") if ruling.ground is Ground.UNPAID else title
     return asking._replace(title=sentence_case(title), text=text, tone="good" if ruling.passed else "danger")
 
 

@@ -5,18 +5,21 @@ from sim.gui.kit.tooltips import Tip, TipRow
 from sim.gui.screens.common.icons import motive_label, signed
 from sim.narration.names import sentence_case
 from sim.narration.positions.motives import icon_of
+from sim.narration.refusals import Ground
 from sim.narration.ruling_view import RulingView
 from sim.narration.rulings import VoteReason
 from sim.rules.vocab.number_format import percent
 
 UNSAID = "circle-help"
 """The icon for an undisclosed motive."""
-VERDICT_WORDS = {
-    "adopted": "Adopted", "adopted_limited": "Adopted by willing members", "objection": "Blocked by an objection",
-    "no_quorum": "No quorum", "not_enough_yes": "Too few votes", "vetoed": "Vetoed",
-    "nobody_pays": "Agreed, but nobody pays", "withdrawn": "Not put to the vote", "none": "Out of order",
+GROUND_WORDS = {
+    Ground.CHARTER: "Ruled out", Ground.TOO_LATE: "Too late", Ground.ABSENCE: "No quorum", Ground.VETO: "Vetoed",
+    Ground.OBJECTION: "Vetoed", Ground.OUTVOTED: "Too few votes", Ground.TOO_FEW_AYES: "Too few votes",
+    Ground.UNPAID: "Agreed, but nobody pays", Ground.WITHDRAWN: "Not put to the vote",
+    Ground.WITHDRAWN_UNPAID: "Not put to the vote", Ground.STAYED_HOME: "Nobody came",
+    Ground.OVERTAKEN: "Over before they came", Ground.CALLED_OFF: "Called off",
 }  # fmt: skip
-
+"""The label for each ground of a refusal. Under consensus, every member's no is a veto."""
 DECIDER_WORDS = {"judgement": "by its motives", "person": "by its player", "policy": "by its goals", "script": "by the scenario"}
 
 
@@ -50,11 +53,18 @@ def ballot_tip(title: str, flag: str, vote: VoteReason) -> Tip:
     return Tip(title, choice, rows, note, flag, (translate("total"), signed(vote.utility, 2)))
 
 
+def verdict_label(ruling: RulingView) -> str:
+    """Return how a motion was adopted, or the ground on which it failed."""
+    if ruling.ground is not None:
+        return translate(GROUND_WORDS[ruling.ground])
+    return translate("Adopted" if ruling.verdict == "adopted" else "Adopted by willing members")
+
+
 def verdict_title(ruling: RulingView) -> str:
     """Return the result of a vote in a few words."""
     if ruling.refused is not None:
         return translate("Inadmissible: {why}", why=translate_term(ruling.refused))
-    words = translate(VERDICT_WORDS[ruling.verdict])
+    words = verdict_label(ruling)
     if ruling.claim is None or ruling.verdict in ("withdrawn", "none"):
         return words
     return translate("Claim upheld") if ruling.passed else translate("Claim rejected: {why}", why=words.lower())

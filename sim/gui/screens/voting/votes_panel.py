@@ -9,7 +9,7 @@ from sim.gui.kit.textfield import text_field
 from sim.gui.kit.widgets import choice_chip
 from sim.gui.screens.common.icons import empty
 from sim.gui.screens.common.panel import head
-from sim.gui.screens.voting.vote_count import VERDICT_WORDS, title_of, verdict_title
+from sim.gui.screens.voting.vote_count import title_of, verdict_label, verdict_title
 from sim.gui.view_state import View
 from sim.narration.ruling_view import RulingView
 
@@ -57,7 +57,7 @@ def votes_panel(ui: Ui, view: View, box: Box) -> None:
         ui.text(row.x + 30, row.y + 2, title_of(ruling), 14, c.text, "medium", most=row.w - 120)
         ui.text(row.right - 6, row.y + 2, short_day(ruling.date), 13, c.third, align="right")
         counts = f"{ruling.yes}–{ruling.no}–{ruling.abstain}" if ruling.votes else translate("without a vote")
-        result = translate(VERDICT_WORDS[ruling.verdict]) if ruling.claim is None else verdict_title(ruling)
+        result = verdict_label(ruling) if ruling.claim is None else verdict_title(ruling)
         ui.text(row.x + 30, row.y + 20, view.council_label(ruling.organisation, ruling.day), 13, c.second, most=row.w - 40)
         details = f"{result} · {counts} · {translate_citation(ruling.article)}"
         ui.text(row.x + 30, row.y + 37, details, 13, c.second, most=row.w - 40)

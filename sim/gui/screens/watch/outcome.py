@@ -9,8 +9,9 @@ from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import OUTCOME, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.narration.appeals import MANY, format_delay
+from sim.narration.appeals import format_delay
 from sim.narration.names import sentence_case
+from sim.narration.refusals import MANY
 from sim.narration.script import crises_off_land, outcome_to_tell
 from sim.narration.sentences import EventContext
 from sim.narration.war_fronts import front_words

@@ -9,7 +9,10 @@ from sim.game.briefs.war_reports import rounded
 from sim.game.watch.episodes import ADOPTED, MUSTER, Answer, Episode, is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Block, Stance
+from sim.gui.screens.voting.vote_count import GROUND_WORDS
 from sim.narration.names import sentence_case
+from sim.narration.outcomes import outcome_label
+from sim.narration.refusals import Ground, Refusal, ground_of_force, refusal_of
 from sim.rules.vocab import kinds, theatre
 from sim.scenario.record.recorded_decisions import Occasion
 from sim.utils.language.messages import translatable
@@ -26,11 +29,6 @@ ANSWERS: dict[Answer, Stance] = {
     "no appeal": Stance(translatable("No appeal"), "minus", "second"),
 }
 """How the timeline marks each answer. The labels are untranslated."""
-OUTCOMES = translatable({
-    theatre.RUNNING: "Still going on", theatre.HELD_OUT: "The government holds", theatre.SETTLED: "A truce or settlement",
-    theatre.FROZEN_LINE: "A frozen front", theatre.TERRITORY_LOST: "Territory is lost",
-    theatre.GOVERNMENT_FALLEN: "The government falls",
-})  # fmt: skip
 RECORDED_HELP = {
     "consultation": kinds.CONSULTATION, "statement": kinds.STATEMENT, "mission": kinds.MISSION,
     "material aid": kinds.MATERIAL_AID,
@@ -46,11 +44,7 @@ def answer_words(answer: Answer) -> str:
 
 def outcome_words(outcome: int | None, kind: int) -> str:
     """Return the label of the outcome of a fight of some kind of crisis, or of a crisis that ended without one."""
-    if outcome == theatre.HELD_OUT and kind in (kinds.AGGRESSION, kinds.BORDER_CLASH):
-        return translate("The attack fails")
-    if outcome == theatre.HELD_OUT and kind == kinds.UNREST:
-        return translate("Order returns")
-    return translate("It blows over") if outcome is None else translate(OUTCOMES[outcome])
+    return translate("It blows over") if outcome is None else translate(outcome_label(outcome, kind).title)
 
 
 def troops_words(troops: float) -> str:
@@ -81,12 +75,12 @@ def _help_words(measure: int, has_appealed: bool) -> str:
 
 
 def absence_words(episode: Episode) -> str:
-    """Return why no troops have come although the council agreed: they are yet to, it ended first, or nobody sent any."""
+    """Return why no troops have come although the council agreed: they are yet to, or the ground of their absence."""
     vote, ending = episode.roll_call, episode.ending
     if ending is None:
         return translate("Troops on their way")
     is_overtaken = vote is not None and ending["day"] <= vote.ruling.day + MUSTER
-    return translate("Over before they came") if is_overtaken else answer_words("promised")
+    return translate(GROUND_WORDS[ground_of_force(is_overtaken or episode.was_recalled, is_overtaken)])
 
 
 def result_of(episode: Episode, heading: str) -> Block:
@@ -158,7 +152,7 @@ def difference_words(before: Episode, after: Episode | None) -> str:
         return translate("Nothing changes: there is no vote under either rule.")
     if vote.ruling.verdict in ADOPTED and (is_about_troops(vote) or vote.ruling.instrument == after.asked):
         return translate("Nothing changes: the motion passes under either rule.")
-    if vote.ruling.verdict == kinds.NOBODY_PAYS:
+    if refusal_of(vote) == Refusal(Ground.UNPAID):
         return translate("Nothing changes: no rule makes a member pay.")
     return translate("Nothing changes: too few members are in favour under either rule.")
 

@@ -12,11 +12,11 @@ from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import ROLL_CALL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.narration.appeals import MANY
 from sim.narration.names import sentence_case
 from sim.narration.phrases import BECAUSE
 from sim.narration.positions.motives import MOTIVES
 from sim.narration.positions.reasons import DEEDS
+from sim.narration.refusals import BLOCKS, MANY, ground_of
 from sim.narration.rulings import VoteReason
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds
@@ -91,6 +91,6 @@ def _what_follows(scene: CrisisScene, is_adopted: bool) -> Block | None:
     if episode.kind == kinds.AGGRESSION:  # a patron may still come on its own
         heading = translate("From the council, {state} gets", state=scene.target)
     detail = ""
-    if row is not None and row.verdict == kinds.OBJECTION and row.yes > row.no > 0:
+    if row is not None and ground_of(int(row.verdict), row.no > 0) in BLOCKS and row.yes > row.no:
         detail = translate("The vetoed motion had {yes} votes to {no}.", yes=int(row.yes), no=int(row.no))
     return Block(heading, sentence_case(help), detail=detail)
