@@ -114,7 +114,8 @@ def refusal_of(
         force: The chronicle's rows about the force.
         is_over: Whether the crisis was over when the force was ordered home, if it was.
     """
-    if motion is None or (ground := _ground_of_motion(motion)) is None:
+    ground = None if motion is None else ground_of(int(motion.ruling.verdict), motion.ruling.no > 0, motion.ruling.reason > 0)
+    if motion is None or ground is None:
         return _absence(force, is_over)
     if ground is Ground.WITHDRAWN:
         return _withdrawal(motion, blockers)
@@ -124,10 +125,6 @@ def refusal_of(
 def states_that_chose(motion: Ruling, choice: int) -> tuple[int, ...]:
     """Return the states that cast one of `kinds.CHOICES`."""
     return tuple(np.flatnonzero(motion.votes["choice"] == choice).tolist())
-
-
-def _ground_of_motion(motion: Ruling) -> Ground | None:
-    return ground_of(int(motion.ruling.verdict), bool(states_that_chose(motion, kinds.NO)), bool(motion.ruling.reason > 0))
 
 
 def _absence(force: Sequence[np.record], is_over: bool) -> Refusal | None:

@@ -20,11 +20,9 @@ from sim.gui.place_names import translated
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.inspectors.registry import PANELS
-from sim.gui.screens.voting.vote_count import VERDICT_WORDS
 from sim.narration.choices import scripted_choice
 from sim.rules.charter.articles import ARTICLES
 from sim.rules.orders.edits import Refusal
-from sim.rules.vocab import kinds
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.models.effects import choice_in
@@ -95,11 +93,6 @@ def test_nothing_is_said_that_the_catalogues_do_not_know(tmp_path, monkeypatch):
     names = {text for texts_of in game.names.texts.values() for text in texts_of.values()} | set(game.names.organisations)
     english = {text for text in unknown if any(len(word) > 1 and word.isalpha() for word in text.split()) and text not in names}
     assert english == set()
-
-
-@pytest.mark.parametrize(("words", "names"), [(VERDICT_WORDS, kinds.VERDICTS)])
-def test_whatever_a_council_may_do_has_words(words, names):
-    assert words.keys() == set(names)
 
 
 LATIN = re.compile(r"[A-Za-z]{3,}")

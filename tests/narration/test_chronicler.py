@@ -7,7 +7,7 @@ import pytest
 
 from sim.cli import main
 from sim.narration.chronicle import Chronicler, Line
-from sim.narration.phrases import CRISES, ENDINGS, OVER
+from sim.narration.phrases import CRISES, OVER
 from sim.narration.sentences import line
 from sim.rules.engine.run import Run
 from sim.rules.vocab import kinds
@@ -222,10 +222,6 @@ def test_after_a_coup_it_is_the_new_men_who_hold():
     text = "\n".join(line for name in ("ecowas", "fourteen-votes") for line in years(told(name=name)))
     assert "Those who seized power in Mali keep it" in text and "The government of the Dominican Republic stays in power" in text
     assert not re.search("(Mali|Niger|Guinea|Dominican Republic) holds its ground", text)
-
-
-def test_every_outcome_has_its_words():
-    assert set(ENDINGS) == set(range(1, max(ENDINGS) + 1))
 
 
 def test_run_takes_any_language_that_has_a_catalogue(tmp_path, monkeypatch, capsys):

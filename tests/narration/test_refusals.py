@@ -22,6 +22,7 @@ from sim.narration.chronicle import Chronicler
 from sim.narration.outcomes import ENDINGS, outcome_label
 from sim.narration.refusals import Ground, Refusal, refusal_of
 from sim.narration.ruling_view import decided
+from sim.narration.sentences import sentence
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds, theatre
 from sim.scenario.build import build
@@ -114,19 +115,17 @@ def test_those_that_stay_at_home_are_named_by_their_share_and_a_force_that_came_
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize(
-    ("world", "options", "expected"),
-    [
-        ("ballot-2010", [], "the crisis ends before any troops arrive"),
-        ("real-timeline", ["--set", "parameters.contribute_habit=-2", "--set", "parameters.contribute_leading=0"], "at home"),
-    ],
-)
-def test_a_batch_says_why_a_granted_force_never_came(world, options, expected, tmp_path):
-    assert main(["batch", world, *options, "--runs", "40", "--jobs", "1", "--out", str(tmp_path / "out"), "--json"]) == 0
+def test_a_batch_says_that_the_crisis_ended_before_a_granted_force_came(tmp_path):
+    assert main(["batch", "ballot-2010", "--runs", "40", "--jobs", "1", "--out", str(tmp_path / "out"), "--json"]) == 0
     summary = read_summary(tmp_path / "out")
-    crises = [CrisisWords(summary, course) for course in summary["crisis_courses"]]
-    crisis = max(crises, key=lambda one: one.absences.total())
-    assert expected in " ".join(crisis.facts()) and "agrees, but" in crisis.row().vote
+    crisis = next(CrisisWords(summary, one) for one in summary["crisis_courses"] if one["event"] == "kyrgyz_june_2010")
+    assert "the crisis ends before any troops arrive" in " ".join(crisis.facts()) and "agrees, but" in crisis.row().vote
+
+
+def test_a_shortfall_is_not_rounded_up_to_the_whole():
+    row = row_of(kinds.E_BUDGET_SHORT)
+    row.value, row.subject = 0.998, -1
+    assert "only 99 %" in sentence(row, tutorial().names)
 
 
 @pytest.mark.parametrize("kind", range(len(kinds.CRISIS_KINDS)))

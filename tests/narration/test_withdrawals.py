@@ -72,7 +72,7 @@ def test_a_withdrawal_gives_its_reason(instrument, chances, pays, vetoes, expect
     motion.votes["utility"][:4], motion.votes["probability"][:4], motion.votes["pays"][:4] = 1.0, chances, pays
     appeal = AppealSummary(1, world.chronicle[0], start.names)
     appeal.vetoes[int(motion.ruling.serial)] = vetoes
-    assert expected in appeal.not_put(motion)
+    assert expected in appeal.voted_down(motion, [])
 
 
 @pytest.mark.parametrize("rule", ["consensus", "majority"])

@@ -165,6 +165,11 @@ def test_an_inherited_event_is_looked_for_in_the_titles(lines, what_if, tmp_path
     assert '"velvet_2001"' in fault.suggestion
 
 
+def test_an_after_that_is_no_id_is_an_error_and_no_crash(what_if):
+    faults = examine(what_if(f"events: {{new: {{after: {{event: old}}, {NOTHING}}}}}")).faults
+    assert any(one.severity == "error" for one in faults)
+
+
 def test_a_misspelt_id_comes_before_a_title_and_one_shared_word_is_no_match():
     events = {"osh": {"title": {"en": "Riots in Osh", "ru": "Беспорядки в Оше"}}, "riot": {}, "war": {"title": ["no text"]}}
     assert suggest_event("riots", events) == 'did you mean "riot"?'

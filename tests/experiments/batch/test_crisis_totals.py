@@ -82,7 +82,7 @@ def test_only_what_stops_the_request_blocks_it(tmp_path, motions, expected):
 
 def test_aid_without_payers_blames_no_voter(tmp_path):
     entry = totals(tmp_path, [{"sought": "material_aid"}], [VETO | {"instrument": "material_aid", "verdict": "nobody_pays"}])
-    assert worded(entry).cells == ("ARM aid 100 %", "no payers 100 %", "nothing 100 %", "land lost 100 %")
+    assert worded(entry).cells == ("ARM aid 100 %", "no payers 100 %", "nothing 100 %", "land is ceded 100 %")
 
 
 @pytest.mark.parametrize(

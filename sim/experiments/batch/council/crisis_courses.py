@@ -26,17 +26,8 @@ Key = tuple[str | None, str, str]
 BALLOTS = ("yes", "abstain", "no")
 CLASSES = tuple(HELP)
 FACTS = (
-    "date",
-    "ended",
-    "aggressor",
-    "appealed",
-    "organisation",
-    "sought",
-    "troops_arrived",
-    "own_help_arrived",
-    "outcome",
-    "dead",
-)
+    "date", "ended", "aggressor", "appealed", "organisation", "sought", "troops_arrived", "own_help_arrived", "outcome", "dead",
+)  # fmt: skip
 
 
 class Course:

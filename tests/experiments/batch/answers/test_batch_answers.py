@@ -14,6 +14,8 @@ from answer_checks import assert_true_of_the_tables, page_text, screen
 from sim.cli import batch_answers as answers
 from sim.cli import main
 from sim.cli.commands.scenarios import FEATURED
+from sim.cli.layout.answers import answer_lines
+from sim.experiments.batch.answers.parts import Answer, End, Member, Share
 from sim.experiments.comparison.batch_answer import answer_of
 from sim.experiments.drivers import result_page
 from sim.game.core.setup import Setup
@@ -22,6 +24,16 @@ from sim.scenario.reader.discovery import shipped
 
 OUT = Path("out")
 WAR = {"at": "2001-05-01", "crisis": {"kind": "aggression", "target": "VAL", "by": "ESK", "men": 9000}}
+INVASION = {"at": "2023-05-01", "crisis": {"kind": "aggression", "target": "TJK", "by": "AFG", "men": 20000}}
+SHIRKER = """
+from sim.model import State
+
+class Shirker(State):
+    decides = ("vote", "contribute")
+
+    def decide(self, decision):
+        return "yes" if decision.kind == "vote" else "no" if "no" in decision.options else None
+"""
 MARKUP = "<script>alert(1)</script> [bold]{0} *x*"
 
 
@@ -65,6 +77,34 @@ def test_an_added_crisis_is_answered_in_four_steps(runs, capsys):
     answer = assert_true_of_the_tables(OUT)
     assert answer.figures[0].step == "Appeal" and answer.figures[-1].step == "Outcome" and not answer.crises
     assert "The crisis: Eskaria attacks Valden, 2001." in printed and ("One run says nothing" in printed) == (runs == 1)
+
+
+@pytest.mark.extended
+def test_the_answer_and_explain_say_who_stays_at_home(capsys):
+    Path("shirker.py").write_text(SHIRKER, encoding="utf-8")
+    world = write(format=8, extends="real-timeline", start="2023-03-01", events={"war": INVASION})
+    agents = ("--agents", "shirker.py:Shirker")
+    printed = screen(capsys, "batch", world, *agents, "--runs", 10)
+    assert re.search(r"granted but never comes in [^:]*: Russia and \d others stay at home", printed)
+    assert main(["explain", world, "war", *agents, "--seed=2"]) == 0
+    assert re.search("after all: Russia, [^:]* stay at home", " ".join(capsys.readouterr().out.split()))
+
+
+def test_a_reason_names_its_vote_and_a_toll_stays_on_one_line():
+    ballots = [Share("yes", 0.3, "good"), Share("abstains", 0.7, "nothing")]
+    member = Member("VAL", "Valden", ballots, "abstains: it wants no quarrel with Eskaria, its neighbour", 0.5, 1000)
+    end = End(
+        "Without troops (1,000 runs)", [Share("government falls", 0.5, ""), Share("front freezes", 0.5, "")], "about 900 dead"
+    )
+    lines = [line.text for line in answer_lines(Answer("Question", "Answer", members=[member], ends=[end]))]
+    head, row, rest = lines[4:7]
+    assert row.index("70 %") == head.index("abstain") and rest.index(rest.strip()) == row.index("abstains:")
+    assert "  about 900 dead" in lines
+
+
+def test_an_error_stream_that_is_a_file_stays_empty(capsys):
+    assert main(["batch", "tutorial", "--runs", "2", "--jobs", "1", "--out", "out"]) == 0
+    assert "merging" not in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(("members", "target"), [(2, None), (2, "S0"), (40, "S2")], ids=["no crisis", "no appeal", "40 members"])
