@@ -28,15 +28,14 @@ class ClockedCollector(DataCollector):
 
     def __init__(self, model_reporters: dict[str, Any], agent_reporters: dict[str, Any] | None) -> None:
         """Take the reporters as `DataCollector` does."""
-        given = agent_reporters or {}
-        self._tolerant = {name: AgentReporter(one) for name, one in given.items() if isinstance(one, str) or callable(one)}
-        super().__init__(model_reporters, given | self._tolerant or None)
+        self._tolerant = {name: AgentReporter(one) for name, one in (agent_reporters or {}).items()}
+        super().__init__(model_reporters, dict(self._tolerant) or None)
         self._steps: list[float] = []
         if not hasattr(self, "_collection_steps"):  # the `batch_run` of Mesa 3.3 reads `model_vars[name][step]`
             self.model_vars = {name: ValuesByStep(self._steps) for name in self.model_vars}
 
     def collect(self, model: Any) -> None:
-        """Record the reporters and the time. Raises AttributeError for an agent reporter that has worked for no state."""
+        """Record the reporters and the time. Raises AttributeError for an agent reporter that has worked for no agent."""
         time = clock_of(model)
         self._steps.append(int(time) if time == int(time) else time)
         super().collect(model)

@@ -46,25 +46,44 @@ REPORTERS = {
 
 
 class AgentReporter:
-    """One of Mesa's agent reporters, an attribute's name or a function, that gives None for an agent that lacks the attribute."""
+    """One of Mesa's agent reporters that gives None for an agent that lacks an attribute which another agent has."""
 
-    def __init__(self, reporter: str | Callable[[Any], Any]) -> None:
+    _attributes: frozenset[str] = frozenset()
+    """The lacking attributes that some agent was seen to have."""
+
+    def __init__(self, reporter: str | Callable[[Any], Any] | list[Any]) -> None:
+        """Take an attribute's name, a function, or a list of a function and its further arguments."""
         self._reporter = reporter
         self._is_known = False
         self._lacking = ""
 
     def __call__(self, agent: Any) -> Any:
-        """Return an agent's value, or None."""
+        """Return an agent's value, or None. Raises AttributeError for an attribute that no agent has."""
         try:
-            value = getattr(agent, self._reporter) if isinstance(self._reporter, str) else self._reporter(agent)
+            value = self._report(agent)
         except AttributeError as error:
+            if not self._is_excused(agent, error):
+                raise
             self._lacking = self._lacking or str(error)
             return None
-        # A function may treat organisations apart, so only a state shows that it works.
-        self._is_known = self._is_known or isinstance(self._reporter, str) or isinstance(agent, State)
+        self._is_known = True
         return value
 
+    def _report(self, agent: Any) -> Any:
+        if isinstance(self._reporter, list):
+            return self._reporter[0](agent, *self._reporter[1])
+        return getattr(agent, self._reporter) if isinstance(self._reporter, str) else self._reporter(agent)
+
+    def _is_excused(self, agent: Any, error: AttributeError) -> bool:
+        """Return whether an error only shows that the reporter was written for another kind of agent."""
+        if error.obj is not agent or error.name is None:
+            return not isinstance(agent, State)
+        name = error.name
+        if name not in self._attributes and any(name in vars(one) or hasattr(type(one), name) for one in agent.model.agents):
+            self._attributes |= {name}
+        return name in self._attributes
+
     def require_known(self) -> None:
-        """Raise AttributeError if no agent has ever had the attribute, which is then probably misspelt."""
+        """Raise AttributeError if the reporter has never given a value."""
         if self._lacking and not self._is_known:
-            raise AttributeError(f"an agent reporter works for no state: {self._lacking}")
+            raise AttributeError(f"an agent reporter works for no agent: {self._lacking}")

@@ -104,13 +104,12 @@ class Screen(Display):
     ) -> None:
         """Write the page, and print the summaries as JSON, as full tables, or as their answer. `source` names a lone scenario."""
         from sim.cli.batch_answers import print_batch, print_comparison, write_page
+        from sim.experiments.batch.failed_runs import failed_runs_text
 
         as_json, tables = how
         for summary in summaries:
-            if summary["counts"]["faulted"]:
-                faults = ", ".join(f"{fault} ({count:,})" for fault, count in summary["faults"].items())
-                faulted, runs = summary["counts"]["faulted"], summary["seeds"]["runs"]
-                print_notice(f"WARNING: {summary['scenario']['id']}: {faulted:,} of {runs:,} runs failed: {faults}")
+            if failed := failed_runs_text(summary):
+                print_notice(f"WARNING: {summary['scenario']['id']}: {failed}")
         page, paper = write_page(out, None if compared else summaries[0], source), TableOutput(WIDEST)
         if as_json:
             write_json(summaries[0] if compared is None else {"batches": summaries, "comparison": compared.comparison}, indent=2)

@@ -76,5 +76,5 @@ def test_a_reporter_gives_none_for_the_states_that_lack_its_attribute(reporter):
     model = AllianceModel("tutorial", 1, state_class={"VAL": Weary}, agent_reporters={"w": reporter, "code": "code"})
     table = model.datacollector.get_agent_vars_dataframe()
     assert len(table) == len(model.agents) and table.dropna()[["code", "w"]].to_numpy().tolist() == [["VAL", 0.5]]
-    with pytest.raises(AttributeError, match=r"works for no state.*weariness"):
+    with pytest.raises(AttributeError, match=r"no attribute.*weariness"):
         AllianceModel("tutorial", 1, agent_reporters={"w": reporter})

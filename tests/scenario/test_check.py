@@ -235,7 +235,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     known = {pattern for pattern, _ in REFERENCES}
     found = set(identifiers(SCENARIO, ()))
     defines = {("id",), ("states", "*", "goals", KEY), ("map", "pieces", KEY), ("states", "*", "towns", KEY)}
-    defines |= {path for path in found if {"front_towns", "approaches"} & {*path}}  # `unusable_approaches` looks these up
+    defines |= {path for path in found if {"front_towns", "approaches"} & {*path}}  # `check_approaches` looks these up
     crisis = ("events", "*", "crisis")
     defines |= {(*crisis, "by"), (*crisis, "places", KEY), (*crisis, "places", "*", "behind"), (*crisis, "places", "*", "piece")}
     charter = ("organisations", "*", "charter")

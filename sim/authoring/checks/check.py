@@ -13,6 +13,7 @@ from sim.authoring.checks.passes.registry import broken, run_passes
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.scenario.load import ExaminedScenario, LoadedScenario, examine, examine_text
 from sim.scenario.merging.extends import Layer, is_inherited
+from sim.scenario.merging.inherited_game import HISTORY_DIFFERS
 from sim.scenario.merging.misfits import is_in_shipped_file
 from sim.scenario.merging.removals import LEFT_OUT, mapping_entries
 from sim.scenario.models.card_logic.card_events import is_in_trigger_event
@@ -93,7 +94,8 @@ def _own_first(findings: list[Finding], layers: tuple[Layer, ...]) -> tuple[Find
 
 
 def _brief(notes: tuple[str, ...], left_out: tuple[tuple[str, str], ...]) -> tuple[str, ...]:
-    """Replace several notes on what was left out by one that counts it."""
+    """Count what was left out in one note, and omit that on later bookmarks, which the game's start screen gives anyway."""
+    notes = tuple(note for note in notes if not note.startswith(HISTORY_DIFFERS))
     others = tuple(note for note in notes if not note.startswith(LEFT_OUT))
     if len(notes) - len(others) < 2:
         return notes

@@ -89,7 +89,7 @@ class Report(NamedTuple):
     notes: tuple[str, ...] = ()
     """What became of inherited bookmarks and cards that do not fit, and which games were played. These are not problems."""
     brief_notes: tuple[str, ...] = ()
-    """The same, with all that was left out in one note."""
+    """The same, with all that was left out in one note, and without that on bookmarks after the first change."""
 
     @property
     def errors(self) -> int:

@@ -29,6 +29,7 @@ from sim.scenario.models.effects.choices import Choice
 from sim.scenario.models.schema import EventEntry
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.record.late_start import build_at_start
+from sim.scenario.run_faults import remedy_for_fault
 from sim.utils.intervals import share
 
 LOOKS = 24
@@ -152,7 +153,7 @@ def _tell_faults(view: LintContext, sample: Sample) -> None:
         seeds = [(seed, day) for seed, text, day in sample.faults if text == fault]
         seed, day = seeds[0]
         message = f"{len(seeds)} of the runs failed: {fault} (seed {seed}, on {date.fromordinal(day)})"
-        hint = "increase the pool size under `capacity`, or report it"
+        hint = remedy_for_fault(fault)
         view.tell("run-failed", ("capacity",), message, hint, confidence=CERTAIN, severity="error")
 
 

@@ -99,7 +99,9 @@ def command(
         for line in chronicle_lines(parts, start, seed, last, language):
             show_line(marked(line, carried))
     if run.fault is not None:
-        print_notice(f"error: the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
+        from sim.scenario.run_faults import remedy_for_fault
+
+        print_notice(f"error: the run failed: {run.fault}; {remedy_for_fault(run.fault)}")
         return FAULT
     digest = run.space.digest()
     ending = ending_of(start, run) if last == start.scenario.span.last.toordinal() else None

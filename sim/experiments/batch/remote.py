@@ -4,10 +4,14 @@ A chunk is sent as its seeds and returns as the bytes of a shard. Chunking, resu
 results are byte-identical to those of a local batch. If a worker is lost, another one repeats its chunk.
 """
 
+import os
 import pickle
+import platform
+import sys
 import threading
 from collections.abc import Callable, Mapping
 from concurrent.futures import CancelledError, Executor
+from contextlib import suppress
 from functools import lru_cache
 from typing import Protocol, TypeVar
 
@@ -40,6 +44,19 @@ def version_mismatch(worker: str, theirs: Mapping[str, str] | BaseException, our
         return f"{worker} cannot run this version of Article 4 ({theirs})"
     told = [f"{name} {theirs.get(name)} there, {value} here" for name, value in ours.items() if theirs.get(name) != value]
     return f"{worker}: {', '.join(told)}" if told else ""
+
+
+def require_same_version(asked_by: Mapping[str, str]) -> None:
+    """Raise BatchError, on a worker, if its versions differ from the client's. One that joins late was not checked before."""
+    if difference := version_mismatch(f"the worker {_worker_name()} would give different results", identity(), asked_by):
+        raise BatchError(f"{difference}; stop that worker or install the same version on it, then run the same command again")
+
+
+def _worker_name() -> str:
+    """Return this worker's address in its Dask cluster, or else its process and machine."""
+    with suppress(KeyError, ValueError):
+        return str(sys.modules["distributed"].get_worker().address)
+    return f"with process id {os.getpid()} on {platform.node()}"
 
 
 class Workers(Protocol):
@@ -112,9 +129,7 @@ def _opened(content: bytes) -> Opening:
 
 def simulate(opening: bytes, seeds: np.ndarray, packing: Packing, asked_by: Mapping[str, str]) -> bytes:
     """Return the shard for `seeds` (`uint64`); runs on a worker. Raises BatchError if its versions differ from `asked_by`."""
-    difference = version_mismatch("a worker", identity(), asked_by)
-    if difference:
-        raise BatchError(difference)
+    require_same_version(asked_by)
     begun = _opened(opening)
     if getattr(_own, "begun", None) is not begun:
         _own.begun, _own.lane = begun, LocalWorker(begun)

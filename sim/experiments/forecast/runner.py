@@ -19,6 +19,7 @@ from sim.scenario.build import Start, build, with_reference
 from sim.scenario.load import LoadedScenario, load
 from sim.scenario.record.late_start import history_with
 from sim.scenario.record.replay_record import as_recorded
+from sim.scenario.run_faults import remedy_for_fault
 from sim.utils.intervals import share
 
 QUESTIONS = (
@@ -224,7 +225,7 @@ def _first_days(origin: Start, seed: int, until: date, wars: dict[int, Subject])
             for subject in _subjects_of(*row, focus=focus, wars=wars, falls=falls):
                 firsts.setdefault(subject, day)
     if run.fault is not None:
-        raise ForecastError(f"the run with seed {seed} failed: {run.fault}; increase the limit under `capacity:` in the scenario")
+        raise ForecastError(f"the run with seed {seed} failed: {run.fault}; {remedy_for_fault(run.fault)}")
     return firsts
 
 

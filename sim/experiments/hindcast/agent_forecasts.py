@@ -10,8 +10,7 @@ import numpy as np
 
 from sim.agents.news import news_of
 from sim.experiments.batch.agent_records import Record
-from sim.experiments.batch.errors import BatchError
-from sim.experiments.batch.remote import Workers, call_remotely, identity, version_mismatch
+from sim.experiments.batch.remote import Workers, call_remotely, identity, require_same_version
 from sim.experiments.hindcast.conditional_forecasts import HORIZON, Forecast, ForecastAccumulator, Progress, forecast_origins
 from sim.experiments.hindcast.questions import Question
 from sim.experiments.hindcast.scores import Scores, bootstrap_counts, losses, mean, scored, verdict_on
@@ -106,8 +105,7 @@ def forecast_with_agents(
 
 def _forecast(task: bytes, asked_by: Mapping[str, str]) -> AgentForecast:
     """Simulate from one origin once per seed; runs on a worker."""
-    if difference := version_mismatch("a worker", identity(), asked_by):
-        raise BatchError(difference)
+    require_same_version(asked_by)
     opening, eve, heard, seeds = pickle.loads(task)
     counts = ForecastAccumulator(replace(eve, space=opening.space))
     for seed in seeds:

@@ -32,6 +32,25 @@ FONT = "DejaVu Sans"
 """The shipped font with the most alphabets. It is wider than the page's, so its sizes are smaller."""
 MOST_LISTED = 8
 """The number of letters or charts that a warning names."""
+MAP_LOOK = {
+    "sea": 'fill="#cfe2ee"',
+    "lakes": 'fill="#cfe2ee"',
+    "rivers": 'fill="none" stroke="#b9cfdd"',
+    "others": 'fill="#e4e3dd" stroke="#e4e3dd" fill-rule="evenodd"',
+    "enemy": 'fill="#eed3c9" stroke="#eed3c9" fill-rule="evenodd"',
+    "country": 'fill="#fdfaf0" stroke="#fdfaf0" fill-rule="evenodd"',
+    "borders": 'fill="none" stroke="#5c666d" stroke-linejoin="round"',
+    "leader": 'fill="none" stroke="#5c666d"',
+    "attack": 'fill="#c03d33"',
+    "road": 'stroke="#5c666d" stroke-width="1.5" stroke-dasharray="2 4"',
+    "disc": 'fill="#ffffff"',
+    "rim": 'fill="none" stroke="#1d2327" stroke-width="1.3"',
+    "fallen": 'fill="none" stroke="#c03d33"',
+    "landing": 'fill="none" stroke="#1f5f8b" stroke-width="3"',
+    "state": 'fill="#5c666d" font-size="12" text-anchor="middle"',
+    "town": 'fill="#1d2327" font-size="14" font-weight="600"',
+}
+"""The same for the map of a front."""
 
 
 def standalone(drawing: str) -> str:
@@ -41,6 +60,7 @@ def standalone(drawing: str) -> str:
     head = f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" {plain} '
     parts = re.sub(r'^<svg class="(\w+)" ', lambda found: f"{head} ", drawing)
     look = LOOK | {"name": LOOK["value"]} if drawing.startswith('<svg class="forest"') else LOOK
+    look = MAP_LOOK if drawing.startswith('<svg class="map"') else look
     return re.sub(r'class="(\w+)"', lambda found: look[found[1]], parts) + "\n"
 
 

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from rich.cells import cell_len
 
+from sim.experiments.batch.answers.front import labelled
 from sim.experiments.batch.answers.parts import Front, Town
 from sim.experiments.batch.fronts.outlines import HEIGHT, WIDTH
 from sim.experiments.formatting import svg
@@ -58,7 +59,7 @@ def draw_front(front: Front) -> str:
             parts.append(_arrow(start, end, share) if town.place["is_sought"] else _road(start, end))
             taken += [Box(*_between(start, end, step / 16), 6, 6) for step in range(17)]
     taken += [Box(*town.place["at"], width=3 * RADIUS, height=3 * RADIUS) for town in front.towns]
-    parts += [*_labels(front.towns, taken), *map(_pie, front.towns)]
+    parts += [*_labels(labelled(front.towns), taken), *map(_pie, front.towns)]
     parts += [_scale(front.map["km_a_unit"])] if front.map["km_a_unit"] else []
     return svg.inline("map", WIDTH, HEIGHT, f"Map of the front. {front.sentence}", "".join(parts))
 
@@ -89,8 +90,8 @@ def _arrow(start: Point, end: Point, share: float) -> str:
 def _pie(town: Town) -> str:
     x, y = town.place["at"]
     ring = svg.element("circle", class_="landing", r=RADIUS + 4.0) * town.place["is_landing"]
-    share = f"{100 * _lost(town):.1f} 100"
-    part = svg.element("circle", class_="fallen", r=RADIUS / 2, stroke_width=RADIUS, pathLength=100, stroke_dasharray=share)
+    share = f"{math.pi * RADIUS * _lost(town):.2f} 100"  # not by `pathLength`, which the converters of figures ignore
+    part = svg.element("circle", class_="fallen", r=RADIUS / 2, stroke_width=RADIUS, stroke_dasharray=share) * (_lost(town) > 0)
     disc, rim = (svg.element("circle", class_=name, r=RADIUS) for name in ("disc", "rim"))
     return svg.element("g", ring + disc + part + rim, transform=f"translate({x} {y}) rotate(-90)")
 

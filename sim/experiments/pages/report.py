@@ -30,6 +30,7 @@ from sim.experiments.pages.answer import Flags, banner, pictures
 from sim.experiments.pages.batch import batch_details, batch_page, membership_charts, next_steps, yearly_charts
 from sim.experiments.pages.comparison import comparison_figures, comparison_sections, comparison_title
 from sim.experiments.pages.document import document, folded, font_style, reproduction, table
+from sim.experiments.pages.front_exports import front_maps, front_tables
 from sim.experiments.pages.hindcast import KEPT as HINDCAST
 from sim.experiments.pages.hindcast import panels_of
 from sim.experiments.pages.sweep import sweep_drawings, sweep_sections
@@ -137,9 +138,9 @@ def tables_of(folder: Path) -> list[tuple[str, Block]]:
     if comparison is None:
         summary, swept = read_summary(folder), read_json(folder / SWEPT) or read_json(folder / HINDCAST) or {"blocks": []}
         stored = [Block(*(block[name] for name in Block._fields)) for block in swept["blocks"]]
-        return [("", block) for block in (stored if summary is None else blocks(summary))]
+        return [("", block) for block in (stored if summary is None else _tables(summary))]
     names = worlds_in(comparison)
-    found = [(f"{name}-", block) for name in names if (one := read_summary(folder / name)) for block in blocks(one)]
+    found = [(f"{name}-", block) for name in names if (one := read_summary(folder / name)) for block in _tables(one)]
     found += [(f"{name}-", block) for name in _sweeps_below(folder) for _, block in tables_of(folder / name)]
     return [*(("", block) for block in comparison_blocks(comparison)), *found]
 
@@ -153,15 +154,23 @@ def drawings_of(folder: Path) -> dict[str, str]:
     if comparison is None:
         if summary is None and tried is None:
             raise BatchError(NOTHING.format(folder))
-        return forecasts if summary is None else membership_charts(summary) | yearly_charts(summary) | forecasts
+        return forecasts if summary is None else _charts(summary) | forecasts
     batches = {name: one for name in worlds_in(comparison) if (one := read_summary(folder / name)) is not None}
     found = forecasts | comparison_figures(comparison, read_explanation(folder, worlds_in(comparison)))
     for name, one in batches.items():
-        for figure, drawn in (membership_charts(one) | yearly_charts(one)).items():
+        for figure, drawn in _charts(one).items():
             found[f"{name.replace('/', '-')}-{figure}"] = drawn
     return found | {
         f"{name}-{stem}": one for name in _sweeps_below(folder) for stem, one in sweep_drawings(folder / name).items()
     }
+
+
+def _tables(summary: Mapping[str, Any]) -> list[Block]:
+    return blocks(summary) + front_tables(summary)
+
+
+def _charts(summary: Mapping[str, Any]) -> dict[str, str]:
+    return membership_charts(summary) | yearly_charts(summary) | front_maps(summary)
 
 
 def _reproduction(

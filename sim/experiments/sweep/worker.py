@@ -12,9 +12,8 @@ import polars as pl
 
 from sim.experiments.batch import tables
 from sim.experiments.batch.crisis_outcomes import CrisisOutcome, per_run
-from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures
-from sim.experiments.batch.remote import identity, version_mismatch
+from sim.experiments.batch.remote import require_same_version
 from sim.experiments.batch.worker import LocalWorker, RunResults
 from sim.rules.world.layout import Setting
 from sim.rules.world.uncertainty import VALUE
@@ -97,7 +96,6 @@ class PointSimulator(NamedTuple):
 
 def simulate_remotely(task: bytes, asked_by: Mapping[str, str]) -> bytes:
     """Simulate a pickled (simulator, chunk) on a cluster worker. Raises BatchError if its versions differ from `asked_by`."""
-    if difference := version_mismatch("a worker", identity(), asked_by):
-        raise BatchError(difference)
+    require_same_version(asked_by)
     simulator, chunk = pickle.loads(task)
     return simulator.simulate(chunk)

@@ -24,6 +24,7 @@ from sim.scenario.reader.discovery import shipped
 from sim.scenario.record.late_start import past_of
 from sim.scenario.record.recorded_decisions import RecordError
 from sim.scenario.record.replay_record import HistoryReplay
+from sim.scenario.run_faults import remedy_for_fault
 from sim.utils.language.translation import get_language
 
 
@@ -139,7 +140,7 @@ def timeline_of_run(start: Start, seed: int) -> Timeline:
         rows.extend(part.events)
         rulings.extend(part.rulings)
     if run.fault is not None:
-        raise TimelineError(f"the run failed: {run.fault}; increase the limit under `capacity:` in the scenario, or report it")
+        raise TimelineError(f"the run failed: {run.fault}; {remedy_for_fault(run.fault)}")
     ending = named_ending_of(start, run.space.world, date.fromordinal(run.last_day))
     return Timeline(start.scenario, start.names, rows, rulings, run.space, first, run.last_day, seed, ending=ending)
 

@@ -29,9 +29,15 @@ def rounded(men: float) -> float:
     return float(f"{round(men):.2g}")
 
 
+def is_description(place: str) -> bool:
+    """Return whether a place is described, as "airport at Osh" is, and not named, as "al-Qubba" and "de Aar" are."""
+    first, *others = place.split() or [""]
+    return first.islower() and (not others or others[0].islower() or first in ("the", *words.PLACE_KINDS))
+
+
 def in_sentence(place: str, language: str) -> str:
     """Return the name of a place for the middle of a sentence. In English, one such as "airport at Osh" needs its article."""
-    is_common = language == ENGLISH and (place[:1].islower() or place.startswith("The "))
+    is_common = language == ENGLISH and (is_description(place) or place.startswith("The ")) and not place.startswith("a ")
     return f"the {place.removeprefix('The ').removeprefix('the ')}" if is_common else place
 
 

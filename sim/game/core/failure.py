@@ -5,18 +5,19 @@ from typing import NamedTuple
 
 from sim.rules.vocab import kinds
 from sim.rules.world.layout import World
+from sim.scenario.run_faults import CAPACITY_KEYS
 from sim.utils.language.messages import Message
 
 CAPACITIES = {
-    kinds.FULL_CRISES: ("crises", Message("Too many crises were open at once.")),
-    kinds.FULL_PROPOSALS: ("proposals", Message("Too many motions were pending at once.")),
-    kinds.FULL_DECISIONS: ("decisions", Message("Too many decisions were pending at once.")),
-    kinds.FULL_DEPLOYMENTS: ("deployments", Message("Too many forces were deployed at once.")),
-    kinds.FULL_THEATRES: ("theatres", Message("Too many fights were under way at once.")),
-    kinds.CHRONICLE_OVERRUN: ("chronicle", Message("Too many events happened on one day.")),
-    kinds.RULINGS_OVERRUN: ("rulings", Message("Too many motions were decided on one day.")),
+    kinds.FULL_CRISES: Message("Too many crises were open at once."),
+    kinds.FULL_PROPOSALS: Message("Too many motions were pending at once."),
+    kinds.FULL_DECISIONS: Message("Too many decisions were pending at once."),
+    kinds.FULL_DEPLOYMENTS: Message("Too many forces were deployed at once."),
+    kinds.FULL_THEATRES: Message("Too many fights were under way at once."),
+    kinds.CHRONICLE_OVERRUN: Message("Too many events happened on one day."),
+    kinds.RULINGS_OVERRUN: Message("Too many motions were decided on one day."),
 }
-"""For each error that a scenario can prevent with `capacity`: the key, which also names the full table, and the cause."""
+"""For each error that a scenario can prevent with `capacity`: the cause."""
 OTHERS = {
     kinds.SCRIPT_OVERRUN: (
         Message("The scenario's events triggered each other without end."),
@@ -78,7 +79,7 @@ def failure_of(world: World) -> Failure | None:
         return None
     day = date.fromordinal(world.now["fault_day"].item(0))
     if fault in CAPACITIES:
-        key, cause = CAPACITIES[fault]
+        key, cause = CAPACITY_KEYS[fault], CAPACITIES[fault]
         setting, size = f"capacity.{key}", len(getattr(world, key))
         return Failure(day, cause, Message("Raise {} in the scenario above {}, and start a new game.", setting, size))
     unknown = Message("Internal error: {}.", kinds.FAULTS[fault]), Message("Please report this bug, with a save of the game.")

@@ -33,6 +33,8 @@ ONLY_SHOWN = (
     "name", "short", "flag", "at", "briefing", "playable", "difficulty", "goals", "source", "note", "title", "secretaries",
 )  # fmt: skip
 """Keys of their entries that no run reads."""
+HISTORY_DIFFERS = "history differs since "
+"""Begins the note on inherited bookmarks that begin after a variant's first change."""
 
 
 def game_entries(data: dict[str, Any]) -> Iterator[tuple[str, KeyPath, dict[str, Any]]]:
@@ -133,7 +135,7 @@ def mark_differences(base: MergedSource, own: MergedSource, since: str | None) -
             marked.append(name)
     if marked:
         base.notes += (
-            f"history differs since {since}, before the inherited {list_ids(BOOKMARK, marked)}: the changes apply, governments "
+            f"{HISTORY_DIFFERS}{since}, before the inherited {list_ids(BOOKMARK, marked)}: the changes apply, governments "
             "otherwise decide as recorded until the game starts, and the briefing warns that it describes the original",
         )
 

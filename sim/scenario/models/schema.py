@@ -70,7 +70,9 @@ class StateEntry(Strict):
     opinion: Series = Field(0.5, description="domestic support for the organisation in focus, 0 to 1")
     engaged: Share = Field(0.0, description="share of forces committed elsewhere on the first day")
     neutral: bool = Field(False, description="stays out of alliances by law")
-    great_power: bool = Field(False, description="a nuclear power with global reach; it has a veto in the arbiter")
+    great_power: bool = Field(
+        False, description="global reach, a veto in the arbiter and a higher cost of fighting it, but no nuclear deterrence"
+    )
     territory: bool = Field(True, description="false for a government without land, which has no borders, risings or coups")
     lift: Amount = Field(
         0.0, description="units of transport, such as convoys, that its routes share between supplies and forces"

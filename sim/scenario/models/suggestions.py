@@ -237,10 +237,21 @@ def _leap_day_of_the_julian_calendar(text: str) -> str | None:
     return f"that day is Julian: write {date.fromordinal(date(century * 100, 2, 28).toordinal() + behind)}"
 
 
-def remedy_for_length(value: Any) -> str | None:
-    """Suggest a two-item list in place of one with fewer or more items."""
+def remedy_for_length(written: MergedSource, path: KeyPath) -> str | None:
+    """Suggest a two-item list in place of one with fewer or more items. Numbers are never dropped, since any may be meant."""
+    value = written.value(path)
     if not isinstance(value, list) or not value or not all(isinstance(one, str | int | float) for one in value):
         return None
+    fault = written.fault("", path, "")
+    line = fault.source_line[fault.place.column - 1 :] if fault.place and fault.source_line else ""
+    # The text is read again, because the number 05 in `80,05` has lost its zero.
+    number = r"([-+]?[0-9]+)(?:[.,]([0-9]+))?"
+    pair = re.match(rf"\[\s*{number}(?:\s*[;,]\s*|\s+){number}\s*\]", line)
+    if pair and ((pair[2] and pair[4]) or re.search(r"[;\s]", line[pair.end(1) : pair.start(3)])):
+        first, second = (".".join(filter(None, pair.group(index, index + 1))) for index in (1, 3))
+        return f"write [{first}, {second}], with a decimal point in a number and a comma between the two"
+    if len(value) > 2 and not all(isinstance(one, str) for one in value):
+        return "write two numbers, each with a decimal point, not a comma"
     return f"write [{value[0]}, {value[1] if len(value) > 1 else '…'}]"
 
 

@@ -215,7 +215,16 @@ def _missing(written: MergedSource, path: KeyPath, names: list[str]) -> Diagnost
     shape = SCENARIO.at((*path, names[0]))
     needed = f": {shape.needed()}" if shape and len(names) == 1 else ""
     needed = needed.replace(", ".join(shape.choices()), list_briefly(shape.choices())) if shape else needed
-    return written.fault("missing-key", path, f"{dotted(path)} lacks {_quoted(names)}{needed}", at_key=True)
+    return written.fault(
+        "missing-key", path, f"{dotted(path)} lacks {_quoted(names)}{needed}", _in_the_other_list(written, path), at_key=True
+    )
+
+
+def _in_the_other_list(written: MergedSource, path: KeyPath) -> str | None:
+    """Suggest where to change a town that the state has in its other list of towns."""
+    other = {"towns": "front_towns", "front_towns": "towns"}.get(str(path[2])) if len(path) == 4 else None
+    is_there = other is not None and written.value((*path[:2], other, path[3])) is not None
+    return f"{path[1]} has {path[3]} under `{other}`: change it there" if is_there else None
 
 
 def _bad_key(written: MergedSource, complaint: ValidationIssue, shape: Shape | None) -> Diagnostic:
@@ -268,12 +277,14 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
     needed = needed.replace(", ".join(choices), list_briefly(choices))
     key = "out-of-range" if "than_equal" in complaint.sort else "wrong-type"
     if complaint.sort in ("too_short", "too_long"):
-        if isinstance(value, dict) and value:
-            least = "".join(re.findall(r"at (?:least|most) [0-9]+", complaint.words))
-            message = f"{dotted(path)} needs {least} entries, and has {len(value)}"
-            return written.fault("wrong-length", path, message)
+        limit = "".join(re.findall(r"at (?:least|most) [0-9]+", complaint.words))
+        if isinstance(value, dict | list) and value and limit and not re.match(r"a list of \d", needed):
+            verb, noun = "may have" if "most" in limit else "needs", "entries" if isinstance(value, dict) else "items"
+            excess = len(value) - int(limit.split()[-1])
+            hint = f"remove {excess}" if excess > 0 else f"add {-excess}"
+            return written.fault("wrong-length", path, f"{dotted(path)} {verb} {limit} {noun}, and has {len(value)}", hint)
         key, found = "wrong-length", f"{len(value)} items" if value else "empty"
-        hint = remedy_for_length(value) if needed == "a list of 2 items" else None
+        hint = remedy_for_length(written, path) if needed == "a list of 2 items" else None
         return written.fault(key, path, f"{dotted(path)} must be {needed}, not {found}", hint)
     hint = remedy_for_range(written, path) if key == "out-of-range" else None
     if shape is not None and key == "wrong-type":

@@ -13,6 +13,7 @@ from sim.game.core.failure import CAPACITIES, SimulationError, failure_of
 from sim.game.turns.table import Table
 from sim.rules.vocab import kinds
 from sim.scenario.models.schema import Capacity
+from sim.scenario.run_faults import CAPACITY_KEYS
 from sim.seats import article4_v0, json_lines
 from sim.seats.benchmark.agents import Agent
 from sim.seats.benchmark.errors import AgentError, BenchmarkError
@@ -60,14 +61,14 @@ def test_a_failed_game_can_be_saved_and_played_on_from_an_earlier_day(failed, tm
 
 
 def test_every_error_of_the_engine_has_a_cause_and_a_remedy(failed):
-    assert {key for key, _ in CAPACITIES.values()} == set(Capacity.model_fields)
+    assert {*CAPACITY_KEYS.values()} == set(Capacity.model_fields) and CAPACITY_KEYS.keys() == CAPACITIES.keys()
     world, causes = failed.game.space.fork().world, set()
     for fault in range(1, len(kinds.FAULTS)):
         world.now["fault"] = fault
         failure = failure_of(world)
         causes.add(failure.cause)
         if fault in CAPACITIES:
-            key = CAPACITIES[fault][0]
+            key = CAPACITY_KEYS[fault]
             assert f"capacity.{key} in the scenario above {getattr(failed.game.scenario.capacity, key)}," in failure.remedy
     assert len(causes) == len(kinds.FAULTS) - 1
 

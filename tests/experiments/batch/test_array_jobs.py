@@ -105,7 +105,7 @@ def test_runs_simulated_elsewhere_are_the_same_bytes(tmp_path, workers, whole):
 def test_a_worker_with_another_version_is_refused_by_name(tmp_path, workers, monkeypatch):
     ours = remote.identity()
     monkeypatch.setattr(remote, "identity", lambda: {**ours, "rules": "of yesterday"} if _on_worker() else ours)
-    with pytest.raises(BatchError, match="a worker: rules of yesterday there"):
+    with pytest.raises(BatchError, match=r"the worker with process id \d+ .*: rules of yesterday there.*install the same"):
         elsewhere(tmp_path, workers)
 
 

@@ -1,5 +1,9 @@
 """Word how far the attacker gets on a front, and how often each of its places falls."""
 
+from collections.abc import Sequence
+
+from rich.cells import cell_len
+
 from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.crisis import CrisisWords
 from sim.experiments.batch.answers.parts import Front, Town
@@ -21,14 +25,33 @@ def front_of(crisis: CrisisWords) -> Front | None:
     counts = front["all"]
     towns = [
         Town(
-            words.short_title(place["name"], LONGEST_NAME),
+            place["name"],
             *(counts[name].get(place["id"], 0) / counts["wars"] for name in ("fallen", "retaken")),
             place=place,
         )
         for place in front["places"]
     ]
     noun = "run" if crisis.is_in_every_run and counts["wars"] == crisis.total else "case"
-    return Front(crisis.title, _sentence(counts, towns, noun), _spread(front, noun), towns, front["map"])
+    return Front(crisis.title, _sentence(counts, labelled(towns), noun), _spread(front, noun), towns, front["map"])
+
+
+def labelled(towns: Sequence[Town]) -> list[Town]:
+    """Return the towns with names that are short enough for a sentence or a map, and as distinct as their whole names."""
+    names = {town.name for town in towns}
+    starts = {name: words.short_title(name, LONGEST_NAME) for name in names}
+    ends = {name: _with_last_word(name) for name in names}
+
+    def label(name: str) -> str:
+        return next((short[name] for short in (starts, ends) if [*short.values()].count(short[name]) == 1), name)
+
+    return [town._replace(name=label(town.name)) for town in towns]
+
+
+def _with_last_word(name: str) -> str:
+    """Shorten a name in its middle."""
+    start, _, last = name.rpartition(" ")
+    room = LONGEST_NAME - cell_len(last) - 1
+    return f"{words.short_title(start, room)} {last}" if start and room > LONGEST_NAME // 3 else name
 
 
 def _km(distance: float) -> str:

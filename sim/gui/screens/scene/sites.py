@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.game.briefs.war_reports import is_description
 from sim.gui.i18n import chosen, translate
 from sim.gui.map.adapter import with_places
 from sim.gui.map.marker_data import Place
@@ -85,6 +86,6 @@ def _town_in_title(scenario: Scenario, names: Names, event: int, state: str, day
 def _standing(worst: PlaceSeen, town: str) -> str:
     if worst.status == "held":
         return translate("The line holds so far")
-    if worst.name in (town, "") or worst.name[:1].islower():  # the label names it already, or it has no name of its own
+    if worst.name in (town, "") or is_description(worst.name):  # the label names it already, or it has no name of its own
         return translate("Ground is lost" if worst.status == "lost" else "Under attack")
     return translate("Lost: {place}" if worst.status == "lost" else "Under attack: {place}", place=worst.name)
