@@ -463,3 +463,15 @@ def test_a_policy_can_name_an_ally_and_is_asked_for_each_telephone_call():
     model = AllianceModel("armenia-2020", rng=1, policies={"ARM": telephone})
     model.go_to("2022-10-01")
     assert len(called) == 2
+
+
+def test_a_misspelling_in_one_branch_of_a_reporter_is_an_error(start):
+    with pytest.raises(AttributeError, match="stabilty"):
+        AllianceModel(start, 1, agent_reporters={"risk": lambda state: state.stabilty if state.is_member else 0.0})
+
+
+def test_every_form_of_reporter_gives_the_same_values(start):
+    for name in ("stability", "cohesion"):
+        forms = {"name": name, "function": lambda agent, name=name: getattr(agent, name), "list": [getattr, [name]]}
+        rows = AllianceModel(start, 1, agent_reporters=forms).datacollector.get_agent_vars_dataframe()
+        assert rows["name"].count() and rows["name"].equals(rows["function"]) and rows["name"].equals(rows["list"])

@@ -255,9 +255,23 @@ def remedy_for_length(written: MergedSource, path: KeyPath) -> str | None:
     return f"write [{value[0]}, {value[1] if len(value) > 1 else '…'}]"
 
 
+def remedy_for_position(written: MergedSource, path: KeyPath) -> str | None:
+    """Suggest the pair for an `at` that is written as `[44.1° N, 79.8° E]` or `{lat: 44.1, lon: 79.8}`, or return None."""
+    path = path[:-1] if path[-2:-1] == ("at",) else path
+    value, degrees = written.value(path) if path[-1] == "at" else None, {}
+    if isinstance(value, dict):
+        degrees = {{"lon": "E", "lng": "E", "lat": "N"}.get(str(key)[:3]): number for key, number in value.items()}
+    elif isinstance(value, list | str) and not re.search(r"°\s*[0-9]", str(value)):  # minutes would be taken for degrees
+        for number, side in re.findall(r"(?<![0-9.,-])([0-9]+(?:\.[0-9]+)?)\s*°?\s*([NSEW])\b", str(value)):
+            degrees["E" if side in "EW" else "N"] = f"{'-' * (side in 'WS')}{number}"
+    return f"write [{degrees['E']}, {degrees['N']}], longitude first" if degrees.keys() == {"E", "N"} else None
+
+
 def remedy_for_period(path: KeyPath, value: Any) -> str | None:
-    """Suggest a number of months or years where the key names the unit, as in `exit_months: one year`."""
+    """Suggest a number of months, years or km where the key names the unit, as in `exit_months: one year`."""
     unit = str(path[-1]).rpartition("_")[2]
+    if unit == "km" and (number := re.fullmatch(r"([0-9.]+) ?km", str(value))):
+        return f"write {number[1]}"
     return period_meant(value, unit) if isinstance(value, str) and unit in ("months", "years") else None
 
 

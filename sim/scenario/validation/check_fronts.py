@@ -162,7 +162,7 @@ def _check_room(review: GeographyContext, path: KeyPath, name: str, side: str) -
     country = Country(review.scenario.states, name)
     if review.is_examined(path) and (towns := country.crowded_out(side)):
         message = f"a fight has room for {PLACES} places, so the second axis {_way(path)} loses {' and '.join(towns)}"
-        _warn(review, (*path, 1), message, "shorten an axis, or give the main axis an `airfield` at its last town")
+        _warn(review, (*path, 1), message, "shorten one of the two axes")
 
 
 def _way(path: KeyPath) -> str:

@@ -4,6 +4,7 @@ Each mistake yields one diagnostic: a misspelt required key is not reported as b
 """
 
 import re
+import unicodedata
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
@@ -20,12 +21,13 @@ from sim.scenario.models.suggestions import (
     remedy_for_key,
     remedy_for_length,
     remedy_for_period,
+    remedy_for_position,
     remedy_for_range,
     remedy_for_rule,
     remedy_for_value,
 )
 from sim.scenario.reader.discovery import MAIN_FILE
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import IDENTIFIER, KeyPath
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
@@ -266,6 +268,11 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
         called = id_called(written, str(value), ("states", "organisations", "units", "bases"))
         if path[-1] in NAMES_AN_EVENT:
             called = suggest_event(value, _events(written)) or called
+        if path[0] == "states" and path[-2:-1] == ("via",):
+            state = MergedSource(written.value(path[:2]))
+            called = id_called(state, str(value), ("towns", "front_towns")) or called
+        if IDENTIFIER.fullmatch(plain := unicodedata.normalize("NFKC", str(value))):
+            called = f"it has letters that only look like plain ones: write {plain}"
         return written.fault("bad-id", path, f"{dotted(path)}: {quote(value)} is not a valid id", called or ID_RULE)
     choices = (shape.choices() or (item.choices() if (item := shape.child(0)) else ())) if shape else ()
     if complaint.sort == "literal_error" and isinstance(value, str):
@@ -283,12 +290,12 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
             excess = len(value) - int(limit.split()[-1])
             hint = f"remove {excess}" if excess > 0 else f"add {-excess}"
             return written.fault("wrong-length", path, f"{dotted(path)} {verb} {limit} {noun}, and has {len(value)}", hint)
-        key, found = "wrong-length", f"{len(value)} items" if value else "empty"
+        key, found = "wrong-length", f"{len(value)} item{'s' * (len(value) > 1)}" if value else "empty"
         hint = remedy_for_length(written, path) if needed == "a list of 2 items" else None
         return written.fault(key, path, f"{dotted(path)} must be {needed}, not {found}", hint)
     hint = remedy_for_range(written, path) if key == "out-of-range" else None
     if shape is not None and key == "wrong-type":
-        hint = remedy_for_period(path, value) or remedy_for_value(shape, value)
+        hint = remedy_for_position(written, path) or remedy_for_period(path, value) or remedy_for_value(shape, value)
     return written.fault(key, path, f"{dotted(path)} must be {needed}, not {describe_value(value)}", hint)
 
 

@@ -58,3 +58,8 @@ def test_a_batch_in_which_every_run_fails_has_failed(tmp_path):
     assert summary["counts"]["faulted"] == 6
     assert all(row["value"] is None and row["n"] == 0 for row in summary["statistics"])
     assert "Traceback" not in told.stderr
+
+
+def test_the_sentence_names_the_cause_and_the_key(results):
+    text = failed_runs_text(results[1])
+    assert f"of {RUNS} runs failed: too many crises at once" in text and "`capacity.crises`" in text

@@ -1,4 +1,4 @@
-# expect: crisis_too_many_places.yaml:37:49: error: events.raid.crisis.places needs at most 5 entries, and has 6 [wrong-length]
+# expect: crisis_too_many_places.yaml:37:49: error: events.raid.crisis.places may have at most 5 entries, and has 6 [wrong-length]
 format: 2
 id: broken
 title: {en: "Broken"}
