@@ -7,8 +7,8 @@ from sim.scenario.validation.pydantic_errors import dotted
 
 SELF_CONTAINED = ("unusable-approach", "unused-town", "circular-places", "retired-parameter")
 """The warnings about skipped entries whose message names the entry without its path."""
-SKIPPING = (*SELF_CONTAINED, "retired-entry", "stray-key", "outside-span", "foreign-column")
-"""The codes of all warnings that an entry is ignored."""
+SKIPPING = (*SELF_CONTAINED, "retired-entry", "stray-key", "foreign-column")
+"""The codes of the warnings that an entry is ignored."""
 
 
 def skipped_entries(loaded: LoadedScenario) -> list[str]:
@@ -16,7 +16,9 @@ def skipped_entries(loaded: LoadedScenario) -> list[str]:
 
     The sentences name no file or line, so that stored results do not depend on where the scenario lies.
     """
-    skipped = (warning for warning in loaded.warnings if warning.key in SKIPPING and not is_in_shipped_file(warning))
+    # The flattened copy of a variant has all that its parent dates outside the span, which is not its author's.
+    codes = (*SKIPPING, "outside-span") if "extends" in loaded.written.data else SKIPPING
+    skipped = (warning for warning in loaded.warnings if warning.key in codes and not is_in_shipped_file(warning))
     return list(dict.fromkeys(map(_sentence, skipped)))
 
 

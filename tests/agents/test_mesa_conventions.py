@@ -467,7 +467,7 @@ def test_a_policy_can_name_an_ally_and_is_asked_for_each_telephone_call():
 
 def test_a_misspelling_in_one_branch_of_a_reporter_is_an_error(start):
     with pytest.raises(AttributeError, match="stabilty"):
-        AllianceModel(start, 1, agent_reporters={"risk": lambda state: state.stabilty if state.is_member else 0.0})
+        AllianceModel(start, 1, agent_reporters={"risk": lambda state: state.stabilty if state.code == "RUS" else 0.0})
 
 
 def test_every_form_of_reporter_gives_the_same_values(start):

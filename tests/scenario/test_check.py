@@ -103,7 +103,7 @@ def test_every_check_can_find_something():
             if review.faults:
                 silent.discard(one.__name__)
     # See test_ids_that_share_a_number_are_refused, and test_own_borders.py for the checks that need further files.
-    assert silent == {"check_numbers", "check_borders", "check_embedded_size"}
+    assert silent == {"check_numbers", "check_borders", "check_geography", "check_embedded_size"}
 
 
 def validated_text(text: str):

@@ -38,7 +38,7 @@ WARNINGS = [
     (WAR % (GATE + "b: {kind: town, at: [97.8, 64.1], behind: gate}"), "misplaced", "outside KAZ and CHN", "`at`"),
     (WAR % (GATE + "farms: {kind: villages, behind: gate}"), "misplaced", "lies at the capital", "`km`"),
     (axis("Zharkent, Koktal"), "unusable-approach", "is ignored", "[zharkent, koktal]"),
-    (axis("zharkent, koktal, shelek, almaty", second=", {km: 11, via: [dostyk, usharal]}"), "unusable-approach", "usharal", "two"),
+    (axis("zharkent, koktal, shelek, almaty", second=", {km: 11, via: [dostyk, usharal]}"), "unusable-approach", "room", "two"),
     ("states: {KAZ: {front_towns: {almaty: {name: Verny, at: [76.9, 43.24]}}}}", "unused-town", "under `towns`", "move"),
 ]  # fmt: skip
 
@@ -57,7 +57,7 @@ def test_loading_warns_once_with_line_cause_and_remedy(lines, code, cause, remed
     [
         (axis("koktal", "[79,8, 44,05]"), "write [79.8, 44.05]"),
         (axis("koktal", "[79,8; 44,14]"), "write [79.8, 44.14]"),
-        (axis("koktal", "[79.8, 44.14, 600]"), "two numbers"),
+        (axis("koktal", "[79, 8, 44]"), "two numbers"),
         (axis("koktal", "[44.14° N, 79.8° W]"), "write [-79.8, 44.14]"),
         (axis("koktal", "{lat: 44.14, lon: 79.8}"), "write [79.8, 44.14]"),
         (axis("Көктал"), "write koktal"),
@@ -98,8 +98,9 @@ def test_the_towns_behind_a_removed_one_stay_as_far_from_the_border():
 
 
 @pytest.mark.parametrize("name", ["real-timeline", "siberia", "union-1996"])
-def test_the_copy_of_a_shipped_scenario_draws_no_warning(name):
-    assert not load_text(flat_scenario(load(name)).decode()).warnings
+def test_the_copy_of_a_shipped_scenario_draws_no_warning_about_geography(name):
+    copy = load_text(flat_scenario(load(name)).decode())
+    assert {warning.key for warning in copy.warnings} <= {"outside-span"} and not skipped_entries(copy)
 
 
 def test_only_the_full_check_has_the_note_on_later_bookmarks():

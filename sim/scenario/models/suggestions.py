@@ -238,7 +238,7 @@ def _leap_day_of_the_julian_calendar(text: str) -> str | None:
 
 
 def remedy_for_length(written: MergedSource, path: KeyPath) -> str | None:
-    """Suggest a two-item list in place of one with fewer or more items. Numbers are never dropped, since any may be meant."""
+    """Suggest a two-item list in place of one with fewer or more items. An integer may be half of a decimal number."""
     value = written.value(path)
     if not isinstance(value, list) or not value or not all(isinstance(one, str | int | float) for one in value):
         return None
@@ -250,7 +250,7 @@ def remedy_for_length(written: MergedSource, path: KeyPath) -> str | None:
     if pair and ((pair[2] and pair[4]) or re.search(r"[;\s]", line[pair.end(1) : pair.start(3)])):
         first, second = (".".join(filter(None, pair.group(index, index + 1))) for index in (1, 3))
         return f"write [{first}, {second}], with a decimal point in a number and a comma between the two"
-    if len(value) > 2 and not all(isinstance(one, str) for one in value):
+    if len(value) > 2 and any(isinstance(one, int) for one in value[:2]):
         return "write two numbers, each with a decimal point, not a comma"
     return f"write [{value[0]}, {value[1] if len(value) > 1 else '…'}]"
 

@@ -79,10 +79,13 @@ def check_approaches(review: GeographyContext) -> None:
                 _warn(review, (*path, 2), f"a front has at most two axes, so the third {_way(path)} is ignored", "remove it")
             before = len(review.faults)
             for number, axis in enumerate(axes):
-                if _check_ids(review, (*path, number, "via"), axis.via, towns):
-                    _check_course(review, (*path, number), axis, towns)
-            if side in states and len(axes) > 1 and len(review.faults) == before:
+                _check_ids(review, (*path, number, "via"), axis.via, towns)
+                _check_ignored(review, (*path, number, "via"), axis.via, towns)
+            if side in states and side != name and len(axes) > 1:
                 _check_room(review, path, name, side)
+            # The course of an axis is judged once all its towns count.
+            for number, axis in enumerate(axes) if len(review.faults) == before and (side == SEA or len(axes) < 3) else ():
+                _check_course(review, (*path, number), axis, towns)
 
 
 def _is_unknown_side(review: GeographyContext, name: str, side: str) -> bool:
@@ -95,11 +98,11 @@ def _is_unknown_side(review: GeographyContext, name: str, side: str) -> bool:
     return "extends" in review.written.data or not (is_complete and side.isupper())
 
 
-def _check_ids(review: GeographyContext, path: KeyPath, via: list[str], towns: Mapping[str, At]) -> bool:
-    """Report the unknown towns of an axis, and return whether it has none."""
+def _check_ids(review: GeographyContext, path: KeyPath, via: list[str], towns: Mapping[str, At]) -> None:
+    """Report the unknown towns of an axis."""
     unknown = [town for town in dict.fromkeys(via) if town not in towns]
     if not unknown:
-        return True
+        return
     state = review.written.value(path[:2])
     entries = {**(state.get("front_towns") or {}), **(state.get("towns") or {})}
     ids = {called.casefold(): id for id, entry in entries.items() for called in (id, *names_of(entry))}
@@ -111,26 +114,29 @@ def _check_ids(review: GeographyContext, path: KeyPath, via: list[str], towns: M
     result = "is ignored" if towns.keys().isdisjoint(via) else "skips them" if unknown[1:] else "skips it"
     message = f"{path[1]} has no town {' or '.join(map(quote, unknown))}, so the axis {_way(path)} {result}"
     _warn(review, (*path, via.index(unknown[0])), message, hint)
-    return False
+
+
+def _check_ignored(review: GeographyContext, path: KeyPath, via: list[str], towns: Mapping[str, At]) -> None:
+    """Report the towns of an axis that repeat an earlier one, or come after the capital."""
+    passed: list[At] = []
+    for index, town in ((index, town) for index, town in enumerate(via) if town in towns):
+        if any(km_between(at, towns[town]) < SAME_PLACE for at in passed):
+            message = f"the axis {_way(path)} skips {town}, which is within {SAME_PLACE:g} km of an earlier town"
+            _warn(review, (*path, index), message, "remove it, or correct its `at`")
+        elif any(km_between(at, towns[CAPITAL_ID]) < SAME_PLACE for at in passed):
+            message = f"the axis {_way(path)} ends at the capital, so {town} is ignored"
+            _warn(review, (*path, index), message, "list the towns from the border")
+        passed.append(towns[town])
 
 
 def _check_course(review: GeographyContext, path: KeyPath, axis: AxisEntry, towns: Mapping[str, At]) -> None:
-    """Report the first of these: a far beginning, towns that are ignored, and a long detour."""
+    """Report a far beginning, or else a long detour."""
     name, points = str(path[1]), [towns[town] for town in axis.via]
     positions = [review.position_path(name, town) for town in axis.via]
     if any(fault.path in positions for fault in review.faults):  # a misplaced town explains the rest
         return
     before = len(review.faults)
     _check_beginning(review, path, axis, points)
-    if len(review.faults) > before:
-        return
-    for index, town in enumerate(axis.via):
-        if any(km_between(at, points[index]) < SAME_PLACE for at in points[:index]):
-            message = f"the axis {_way(path)} skips {town}, which is within {SAME_PLACE:g} km of an earlier town"
-            _warn(review, (*path, "via", index), message, "remove it, or correct its `at`")
-        elif any(km_between(at, towns[CAPITAL_ID]) < SAME_PLACE for at in points[:index]):
-            message = f"the axis {_way(path)} ends at the capital, so {town} is ignored"
-            _warn(review, (*path, "via", index), message, "list the towns from the border")
     legs = [km_between(*pair) for pair in pairwise(points)]
     for index in range(1, len(legs)) if len(review.faults) == before else ():
         way, straight = legs[index - 1] + legs[index], km_between(points[index - 1], points[index + 1])
@@ -160,7 +166,7 @@ def _check_beginning(review: GeographyContext, path: KeyPath, axis: AxisEntry, p
 def _check_room(review: GeographyContext, path: KeyPath, name: str, side: str) -> None:
     """Report the towns of a second axis for which a fight has no room."""
     country = Country(review.scenario.states, name)
-    if review.is_examined(path) and (towns := country.crowded_out(side)):
+    if review.is_examined(path) and side in country.approaches and (towns := country.crowded_out(side)):
         message = f"a fight has room for {PLACES} places, so the second axis {_way(path)} loses {' and '.join(towns)}"
         _warn(review, (*path, 1), message, "shorten one of the two axes")
 

@@ -29,7 +29,7 @@ def check_points(review: GeographyContext) -> None:
             continue
         written, swapped = (min(km_between(point, states[name].capital.at) for name in owners) for point in (at, (north, east)))
         is_far = written > FAR and written > NEARER * swapped
-        if abs(east) <= NORTH_POLE and (is_far or review.km_outside(owners, (north, east)) == 0.0):
+        if abs(east) <= NORTH_POLE and (is_far or (km is not None and review.km_outside(owners, (north, east)) == 0.0)):
             capital = "the nearest capital" if path[0] == "bookmarks" else f"the capital of {owners[0]}"
             written = written if path[0] == "bookmarks" else km_between(at, states[owners[0]].capital.at)
             message = f"{north:g} north, {east:g} east is {written:,.0f} km from {capital}, and would be near it if swapped"

@@ -66,6 +66,9 @@ CASES = (
     ("circular-places", changed("intensity: 0.8,", "places: {a: {kind: town, behind: b}, b: {kind: town, behind: a}},")),
     ("unusable-approach", changed("active_military: 150000",
         "active_military: 150000\n    approaches: {sea: [{km: 5, via: [nowhere, capital]}]}")),
+    ("unused-town", changed("active_military: 150000", "active_military: 150000\n"
+        "    towns: {a: {name: A, at: [50, 45]}}\n    front_towns: {a: {name: A, at: [50, 45]}}")),
+    ("misplaced", changed("intensity: 0.8,", "places: {a: {kind: town, at: [46, 49]}, b: {kind: town, behind: a}},")),
     ("flag-never-set", changed("pairs:", "flags: {open: false}\npairs:").replace('"member(BET, PACT)"', '"flag(open)"')),
     ("flag-never-read", changed("pairs:", "flags: {open: false}\npairs:").replace(
         "      - leader:", "      - set: {flag: open, to: true}\n      - leader:")),

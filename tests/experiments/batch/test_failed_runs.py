@@ -6,6 +6,8 @@ import polars as pl
 import pytest
 from batch_world import OVERFULL, command, perform, start_of, table
 
+from sim.experiments.batch.failed_runs import failed_runs_text
+
 RUNS = 40
 
 

@@ -25,7 +25,8 @@ events:
 @pytest.mark.extended
 def test_the_table_has_whole_names_and_the_map_distinct_ones(tmp_path):
     (file := tmp_path / "mine.yaml").write_text(WAR, encoding="utf-8")
-    assert main(["batch", str(file), "--runs", "4", "--jobs", "1", "--out", str(out := tmp_path / "out")]) == 0
+    out = tmp_path / "out"
+    assert main(["batch", str(file), "--runs", "4", "--jobs", "1", "--out", str(out)]) == 0
     (table,) = (block for _, block in tables_of(out) if block.title == "How far the invader gets")
     assert [row[1] for row in table.rows[:2]] == NAMES
     assert all(name in (out / "report.html").read_text(encoding="utf-8") for name in NAMES)
