@@ -165,11 +165,11 @@ def drawings_of(folder: Path) -> dict[str, str]:
     }
 
 
-def _tables(summary: Mapping[str, Any]) -> list[Block]:
+def _tables(summary: dict[str, Any]) -> list[Block]:
     return blocks(summary) + front_tables(summary)
 
 
-def _charts(summary: Mapping[str, Any]) -> dict[str, str]:
+def _charts(summary: dict[str, Any]) -> dict[str, str]:
     return membership_charts(summary) | yearly_charts(summary) | front_maps(summary)
 
 

@@ -5,7 +5,6 @@ from itertools import pairwise
 
 from sim.rules.vocab.theatre import PLACES
 from sim.scenario.errors import did_you_mean, quote
-from sim.scenario.merging.state_names import names_of
 from sim.scenario.models.battlefields import IN_THE_CAPITAL, circles_in, positions_of
 from sim.scenario.models.crises import At, AxisEntry, CrisisEffect
 from sim.scenario.models.fronts import CAPITAL_ID, SAME_PLACE, SEA, Country, km_between
@@ -103,9 +102,9 @@ def _check_ids(review: GeographyContext, path: KeyPath, via: list[str], towns: M
     unknown = [town for town in dict.fromkeys(via) if town not in towns]
     if not unknown:
         return
-    state = review.written.value(path[:2])
-    entries = {**(state.get("front_towns") or {}), **(state.get("towns") or {})}
-    ids = {called.casefold(): id for id, entry in entries.items() for called in (id, *names_of(entry))}
+    state = review.scenario.states[str(path[1])]
+    entries = state.front_towns | state.towns
+    ids = {called.casefold(): id for id, entry in entries.items() for called in (id, *entry.name.values())}
     if all(town.casefold() in ids for town in unknown):
         hint = f"write ids, not names: `via: [{', '.join(ids[town.casefold()] if town in unknown else town for town in via)}]`"
     else:
