@@ -103,7 +103,7 @@ def test_every_check_can_find_something():
             if review.faults:
                 silent.discard(one.__name__)
     # See test_ids_that_share_a_number_are_refused, and test_own_borders.py for the checks that need further files.
-    assert silent == {"check_numbers", "check_borders", "check_embedded_size"}
+    assert silent == {"check_numbers", "check_borders", "check_geography", "check_embedded_size"}
 
 
 def validated_text(text: str):
@@ -235,7 +235,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     known = {pattern for pattern, _ in REFERENCES}
     found = set(identifiers(SCENARIO, ()))
     defines = {("id",), ("states", "*", "goals", KEY), ("map", "pieces", KEY), ("states", "*", "towns", KEY)}
-    defines |= {path for path in found if {"front_towns", "approaches"} & {*path}}  # `unusable_approaches` looks these up
+    defines |= {path for path in found if {"front_towns", "approaches"} & {*path}}  # `check_approaches` looks these up
     crisis = ("events", "*", "crisis")
     defines |= {(*crisis, "by"), (*crisis, "places", KEY), (*crisis, "places", "*", "behind"), (*crisis, "places", "*", "piece")}
     charter = ("organisations", "*", "charter")

@@ -237,16 +237,41 @@ def _leap_day_of_the_julian_calendar(text: str) -> str | None:
     return f"that day is Julian: write {date.fromordinal(date(century * 100, 2, 28).toordinal() + behind)}"
 
 
-def remedy_for_length(value: Any) -> str | None:
-    """Suggest a two-item list in place of one with fewer or more items."""
+def remedy_for_length(written: MergedSource, path: KeyPath) -> str | None:
+    """Suggest a two-item list in place of one with fewer or more items. An integer may be half of a decimal number."""
+    value = written.value(path)
     if not isinstance(value, list) or not value or not all(isinstance(one, str | int | float) for one in value):
         return None
+    fault = written.fault("", path, "")
+    line = fault.source_line[fault.place.column - 1 :] if fault.place and fault.source_line else ""
+    # The text is read again, because the number 05 in `80,05` has lost its zero.
+    number = r"([-+]?[0-9]+)(?:[.,]([0-9]+))?"
+    pair = re.match(rf"\[\s*{number}(?:\s*[;,]\s*|\s+){number}\s*\]", line)
+    if pair and ((pair[2] and pair[4]) or re.search(r"[;\s]", line[pair.end(1) : pair.start(3)])):
+        first, second = (".".join(filter(None, pair.group(index, index + 1))) for index in (1, 3))
+        return f"write [{first}, {second}], with a decimal point in a number and a comma between the two"
+    if len(value) > 2 and any(isinstance(one, int) for one in value[:2]):
+        return "write two numbers, each with a decimal point, not a comma"
     return f"write [{value[0]}, {value[1] if len(value) > 1 else '…'}]"
 
 
+def remedy_for_position(written: MergedSource, path: KeyPath) -> str | None:
+    """Suggest the pair for an `at` that is written as `[44.1° N, 79.8° E]` or `{lat: 44.1, lon: 79.8}`, or return None."""
+    path = path[:-1] if path[-2:-1] == ("at",) else path
+    value, degrees = written.value(path) if path[-1] == "at" else None, {}
+    if isinstance(value, dict):
+        degrees = {{"lon": "E", "lng": "E", "lat": "N"}.get(str(key)[:3]): number for key, number in value.items()}
+    elif isinstance(value, list | str) and not re.search(r"°\s*[0-9]", str(value)):  # minutes would be taken for degrees
+        for number, side in re.findall(r"(?<![0-9.,-])([0-9]+(?:\.[0-9]+)?)\s*°?\s*([NSEW])\b", str(value)):
+            degrees["E" if side in "EW" else "N"] = f"{'-' * (side in 'WS')}{number}"
+    return f"write [{degrees['E']}, {degrees['N']}], longitude first" if degrees.keys() == {"E", "N"} else None
+
+
 def remedy_for_period(path: KeyPath, value: Any) -> str | None:
-    """Suggest a number of months or years where the key names the unit, as in `exit_months: one year`."""
+    """Suggest a number of months, years or km where the key names the unit, as in `exit_months: one year`."""
     unit = str(path[-1]).rpartition("_")[2]
+    if unit == "km" and (number := re.fullmatch(r"([0-9.]+) ?km", str(value))):
+        return f"write {number[1]}"
     return period_meant(value, unit) if isinstance(value, str) and unit in ("months", "years") else None
 
 
