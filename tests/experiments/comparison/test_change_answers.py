@@ -46,10 +46,10 @@ def test_the_figures_are_those_of_both_batches_and_the_change_itself_is_no_headl
     before, after = (runs["members_end"].mean() for runs in (parent, pl.read_parquet(OUT / "runs.parquet")))
     shown = re.search(r"ends with ([\d.]+) members on average, instead of (\d(?:\.\d)?)", printed).groups()
     assert [*map(float, shown)] == pytest.approx([after, before], abs=0.051)
-    assert "“Russia invades Ukraine” still happens in every run" in printed and "The CSTO ends with" in printed
-    assert answer.changes and not any("Russia is a member" in one.title for one in answer.changes)
+    assert "Still, Russia invades Ukraine." in printed and "The CSTO ends with" in printed
+    assert answer.history and "Russia keeps" not in answer.sentence and "Russia leaves" not in answer.sentence
     assert answer.sentence in printed and answer.sentence in page_text(OUT)
-    assert "What changes" in page_text(OUT) and "What changes, and why" not in page_text(OUT)  # only `compare` finds causes
+    assert "Two histories" in page_text(OUT) and "Why: " not in page_text(OUT)  # only `compare` finds causes
     assert main(["report", "out"]) == 0 and answer.sentence in page_text(OUT)
 
 
@@ -111,8 +111,8 @@ def test_a_war_that_never_comes_leads_and_a_forestalled_move_is_no_news(capsys):
     screen(capsys, "batch", file, "--runs", 24)
     labels = json.loads((OUT / "against-parent.json").read_text("utf-8"))["explanation"]["crises"]
     assert labels["ukraine_2022"]["kind"] == labels["kursk_2024"]["kind"] == "aggression"
-    titles = [one.title for one in answer_of(OUT, read_summary(OUT)).changes]
-    assert any("Kursk" in title for title in titles[:2]) and not any("Armenia freezes" in title for title in titles), titles
+    titles = [one.title for one in answer_of(OUT, read_summary(OUT)).history[1:]]
+    assert any("Kursk" in title for title in titles) and not any("Armenia freezes" in title for title in titles), titles
 
 
 @pytest.mark.parametrize("signs", [(1, 0), (3, 3), (2, 14), (4900, 5100)])

@@ -10,6 +10,7 @@ from experiments.batch.answers.answer_checks import assert_share, page_text, scr
 
 from sim.experiments.batch.council.crisis_totals import HELP
 from sim.experiments.comparison.answer import comparison_answers, summaries_of
+from sim.experiments.formatting.numbers import percentage
 from sim.utils.escaping import for_markdown
 
 OUT, RUNS = Path("out"), 24
@@ -29,8 +30,10 @@ def compared(capsys, *arguments):
     comparison, explanation = (json.loads((OUT / f"{name}.json").read_bytes()) for name in ("comparison", "consequences"))
     summaries = summaries_of(OUT, comparison)
     [answer] = comparison_answers(comparison, explanation, summaries)
-    for text in (answer.sentence, *(text for one in answer.changes[:2] for text in (one.title, one.difference, one.cause))):
-        assert text in printed and text in page_text(OUT) and for_markdown(text) in (OUT / "comparison.md").read_text("utf-8")
+    assert answer.sentence in printed and all(one.cause in printed for one in answer.history[1:3])
+    events = (text for one in answer.history[1:] for text in (one.sentence, one.cause))
+    for text in (answer.sentence, *events, *(one.title for one in answer.changes)):
+        assert text in page_text(OUT) and for_markdown(text) in (OUT / "comparison.md").read_text("utf-8")
     assert "log-odds" not in printed and all(re.search(r"\(\S+ to \S+\)", one.difference) for one in answer.changes)
     return answer, [pl.read_parquet(OUT / name / "crises.parquet") for name in summaries]
 
@@ -38,30 +41,29 @@ def compared(capsys, *arguments):
 @pytest.mark.extended
 def test_a_war_that_does_not_happen_leads_and_its_defeat_is_not_told_again(capsys):
     answer, crises = compared(capsys, "real-timeline", "no-maidan-2014")
-    changes = {one.title: one for one in answer.changes}
+    changes = {one.title: one for one in answer.history}
     for title, event in (("Russia invades Ukraine", "ukraine_2022"), ("Russian troops seize Crimea", "crimea_2014")):
         before, after = (len(table.filter(event=event)) / RUNS for table in crises)
-        assert (changes[title].before.share, changes[title].after.share) == pytest.approx((before, after))
-        assert_share(answer.sentence, f"“{title}” happens", after)
-    assert answer.sentence.startswith("“Russia") and not any("loses ground" in title for title in changes)
+        assert (changes[title].before, changes[title].after) == (f"{percentage(before)} %", f"{percentage(after)} %")
+        assert_share(answer.sentence, title, after)
+    assert answer.sentence.startswith("Russia") and not any("loses ground" in title for title in changes)
     assert changes["Russia invades Ukraine"].cause == "Why: “Russian troops seize Crimea” does not happen."
     assert any("rests on the assumed" in text for text in answer.closing) and "log-odds" in page_text(OUT)
-    assert "What changes, and why" in page_text(OUT)
 
 
 @pytest.mark.extended
 def test_troops_lead_and_the_aid_that_they_replace_has_no_row(capsys):
     answer, crises = compared(capsys, "real-timeline", "ballot-2010")
     shares = [len(one.filter(pl.col("response").is_in(HELP["troops"]), event="kyrgyz_june_2010")) / RUNS for one in crises]
-    [osh] = [one for one in answer.changes if "Osh" in one.title]
-    assert osh is answer.changes[0] and [osh.before.share, osh.after.share] == pytest.approx(shares) and osh.cause
+    [osh] = [one for one in answer.history if "Osh" in one.title]
+    assert osh is answer.history[1] and [osh.before, osh.after] == [f"{percentage(one)} %" for one in shares] and osh.cause
     assert "approves troops for Kyrgyzstan in" in answer.sentence
     assert_share(answer.sentence, "for Kyrgyzstan", shares[1])
 
 
 def test_a_placebo_changes_nothing(capsys):
     answer, _ = compared(capsys, "tutorial", "tutorial", "--set", "B:states.FOY.name=Other")
-    assert answer.sentence == f"Nothing changes clearly in {RUNS} pairs of runs." and not answer.changes
+    assert answer.sentence == f"Nothing changes clearly in {RUNS} pairs of runs." and not answer.changes and not answer.history
 
 
 def test_an_added_crisis_is_the_question(capsys):

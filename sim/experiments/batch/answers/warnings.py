@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.experiments.batch.answers.words import short_title
 from sim.experiments.batch.council.findings import completed_runs
+from sim.experiments.batch.failed_runs import failed_runs_text
 
 Data = Mapping[str, Any]
 VOID = "The change takes place in no run, so these runs say nothing about it."
@@ -18,6 +19,7 @@ def warnings_of(summary: Data) -> Iterator[str]:
         where = "no run" if is_exact else f"none of the first {one['runs']} runs"
         yield f"“{short_title(one['title'], LONGEST_TITLE)}” happens in {where}: {one['cause']}."
     yield from summary.get("variant", {}).get("skipped", ())
+    yield from filter(None, [failed_runs_text(summary)])
 
 
 def is_void(summary: Data) -> bool:
