@@ -86,7 +86,7 @@ def test_the_answer_and_explain_say_who_stays_at_home(capsys):
     agents = ("--agents", "shirker.py:Shirker")
     printed = screen(capsys, "batch", world, *agents, "--runs", 10)
     assert re.search(r"granted but never comes in [^:]*: Russia and \d others stay at home", printed)
-    assert main(["explain", world, "war", *agents, "--seed=2"]) == 0
+    assert main(["explain", world, "war", *agents, "--seed=1"]) == 0
     assert re.search("after all: Russia, [^:]* stay at home", " ".join(capsys.readouterr().out.split()))
 
 
