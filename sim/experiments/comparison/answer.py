@@ -73,7 +73,7 @@ class _Comparison:
         findings, story = self.findings, self.story
         by_name = {one.name: one for _, one in findings.chain()}
         outcomes = [*findings.asked, *(by_name[one.name] for _, one in story.events)]
-        totals = [] if story.has_news or story.is_declined else [one for one in findings.headlines() if self._is_total(one)]
+        totals = [] if story.is_declined else [one for one in findings.headlines() if self._is_total(one)]
         is_english = self.language == ENGLISH
         return Answer(
             question=self._question(),
@@ -93,8 +93,12 @@ class _Comparison:
         )
 
     def _is_total(self, outcome: Outcome) -> bool:
-        """Return whether an outcome is about a whole run. The ending has a sentence of its own."""
-        return outcome.name not in self.entries and not outcome.name.startswith("ending_")
+        """Return whether an outcome of a whole run gets a row: a measure of a world without questions, or any if no event does.
+
+        The ending has a sentence of its own.
+        """
+        is_wanted = not self.story.has_news or (outcome.is_measure and not self.after.get("questions"))
+        return is_wanted and outcome.name not in self.entries and not outcome.name.startswith("ending_")
 
     def _question(self) -> str:
         first, second = (one.get("scenario", {}).get("title") for one in (self.before, self.after))
@@ -138,6 +142,8 @@ class _Comparison:
                 shares = {one.tone: one.value for one in help_shares(total, completed_runs(self.after))}
                 if shares.get("troops_promised", 0.0) >= NOTABLE:
                     yield f"After the change, an alliance's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
+                    for course in (one for one in self.after.get("crisis_courses", ()) if one["event"] == event):
+                        yield from CrisisWords(self.after, course).absence()
 
     def _members(self) -> Iterator[str]:
         """Yield a clear change in the number of members at the end."""

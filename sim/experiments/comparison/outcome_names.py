@@ -11,6 +11,7 @@ from sim.experiments.formatting.tables import Block
 from sim.experiments.sweep.worker import reached_measures
 from sim.scenario.build import Start
 from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.models.event_search import suggest_event
 
 STATISTIC, MEASURE, AN_ENDING, MEMBERSHIP, CRISES = "statistic", "measure", "ending", "membership", "crises"
 MOST_SUGGESTED = 4
@@ -66,13 +67,15 @@ def by_name(stored: Iterable[NamedOutcome], derived: Iterable[CrisisOutcome]) ->
 def unknown_outcome(name: str, known: Mapping[str, NamedOutcome], starts: Iterable[Start], command: str) -> str:
     """Return the message for a name that is not among the `known` outcomes of some scenarios, in `compare` or `sweep`."""
     listing, event = f"article4 {command} with --list-outcomes lists them all", name.partition(".")[0]
-    if event not in known and any(event in start.scenario.events for start in starts):
+    events = {id: one for start in starts for id, one in start.scenario.events.items()}
+    if event not in known and event in events:
         reason = f"the event {event} opens no crisis in these runs, as no event does with --crises drawn"
         return f"no outcome is called {name}: {reason}; {listing}"
     # A crisis's aspects are spelled almost like it, and would push out every other suggestion.
     names = [other for other in known if ("." in other) == ("." in name)]
     longer = [quote(other) for other in names if name.lower() in other.lower().split("_")][:MOST_SUGGESTED]
-    hint = f"did you mean {' or '.join(longer)}?" if longer else did_you_mean(name, names)
+    by_title = None if "." in name else suggest_event(name, {id: events.get(id) for id in names})
+    hint = f"did you mean {' or '.join(longer)}?" if longer else by_title or did_you_mean(name, names)
     return f"no outcome is called {name}; {f'{hint} ' if hint else ''}{listing}"
 
 

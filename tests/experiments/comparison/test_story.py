@@ -44,7 +44,9 @@ def test_a_hawk_moves_a_war_and_adds_one_and_the_page_has_them_in_order(capsys):
     kinds = {(one.kind, one.title) for one in answer.history}
     assert {("sooner", "War of Russia and Georgia over South Ossetia"), ("new", "Russia attacks Georgia")} <= kinds
     moved = next(one for one in answer.history if one.kind == "sooner" and "Georgia" in one.title)
-    wars = pl.read_parquet(OUT / "crises.parquet").filter(pl.col("event") == "georgia_war_2008", pl.col("date") < pl.date(2008, 8, 7))
+    wars = pl.read_parquet(OUT / "crises.parquet").filter(
+        pl.col("event") == "georgia_war_2008", pl.col("date") < pl.date(2008, 8, 7)
+    )
     assert moved.after == f"{round(100 * len(wars) / 40 + 1e-9)} %" and moved.day[:4] == str(wars["date"].median().year)
     assert f"Still, {INVASION}." in answer.sentence and "draw back from Russia, alarmed by its attack on Georgia" in printed
     page = (OUT / "report.html").read_text("utf-8")
@@ -82,7 +84,11 @@ def test_the_premise_is_no_headline_and_decided_questions_are_left_out(capsys):
 )
 def test_a_change_that_nothing_reads_is_kept_apart_from_one_that_does_little(capsys, effect, is_read):
     printed, answer = answered(capsys, what_if("2019-05-02", effect), 16)
-    assert ("not a finding" in printed, "does read this change" in printed, "As before" in printed) == (not is_read, is_read, is_read)
+    assert ("not a finding" in printed, "does read this change" in printed, "As before" in printed) == (
+        not is_read,
+        is_read,
+        is_read,
+    )
     assert INVASION in answer.questions and bool(answer.limits) == ("NATO" in str(effect))
 
 

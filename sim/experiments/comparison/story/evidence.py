@@ -74,12 +74,11 @@ def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed:
     before, after = (reader.start.scenario for reader in readers)
     events = before.events | after.events
     differing = {entry["event"] for entry in chain if entry["category"] == CRISIS and abs(entry["value"]) > 0.5}
+    named = {name for entry in chain for name in entry["key"]}
     found = {
-        "limits": limits_of(after, changed),
-        "undated": sorted({name for entry in chain for name in entry["key"] if name in events and events[name].at is None}),
-        "minor": sorted(
-            name for name in differing if name in events and _is_minor(events[name], {*differing, *changed} - {name})
-        ),
+        "limits": limits_of(after, [name for name in changed if before.events.get(name) != after.events.get(name)]),
+        "undated": sorted(name for name, event in events.items() if event.at is None and (event.crisis or name in named)),
+        "minor": sorted(name for name in differing & events.keys() if _is_minor(events[name], differing - {name})),
     }
     if not pairs:
         return found

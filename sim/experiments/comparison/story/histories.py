@@ -158,7 +158,7 @@ class Histories:
             name, share = total["event"], total["runs"] / completed_runs(self.after)
             title, level = self.wording.text("events", name, self.after["names"]["events"][name]), f"{percentage(share)} %"
             language, how = self.wording.language, self.wording.in_runs(share)
-            is_dated = name in self.after.get("variant", {}).get("wars", ()) or name in asked
+            is_dated = name not in self.findings.explained.get("undated", ())
             label = translate(LABELS["stays"], language, share=level)
             moment = Moment(
                 "stays", label, title, total["target"], total["date"], is_dated, "", level, f"{EVENT}/{name}", (name,)
