@@ -16,6 +16,10 @@ briefing: >-
   The record ends on 10 March 2026. After that day, wars, risings and changes of government come from the model and from your
   decisions.
 
+questions:
+  war: {title: "Russia and Ukraine are at war in 2035", expression: "at_war(RUS, UKR)"}
+  alliance: {title: "Five allies stay active", expression: "count(members(CSTO), status(it, CSTO) == 'member') >= 5"}
+
 measures:
   russian_chair_2026: {title: "Russia chairs in 2026", unit: share, expression: "chairs(RUS, CSTO)", at: 2026-07-01}
   war_2026: {title: "Russia and Ukraine at war on 10 March 2026", unit: share, expression: "at_war(RUS, UKR)", at: 2026-03-10}

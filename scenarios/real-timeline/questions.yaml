@@ -7,5 +7,4 @@ questions:
   georgia: {title: "The war over South Ossetia comes", expression: "fired(georgia_war_2008)"}
   karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "outcome(karabakh_2023) == 'territory_lost'"}
   january: {title: "The CSTO grants Kazakhstan troops", expression: "granted(kazakhstan_2022, CSTO) >= 'peacekeepers'"}
-  alliance: {title: "Russia keeps its alliance", expression: "in_force(CSTO) and members(CSTO) >= 3 and member(RUS, CSTO)"}
   armenia: {title: "Armenia stays an active ally", expression: "status(ARM, CSTO) == 'member'"}

@@ -155,9 +155,9 @@ class _Layout:
         if events:
             yield Line(set_cell_size("Year  (~ marks a median)", room) + " before  after")
         for one in sorted(events, key=lambda one: one.day):
-            title = f"{one.title} ({one.shift})" if one.shift else one.title
+            title = f"{one.title}: {one.shift} in {one.after} of runs" if one.shift else one.title
             lines = wrap(f"{'~' * (not one.is_dated) + one.day[:4]:<6}{one.kind:<9}{_safe(title)}", room, VERDICT)
-            yield Line(f"{set_cell_size(lines[0], room)}{one.before:>7}{one.after:>7}")
+            yield Line(f"{set_cell_size(lines[0], room)}{one.before:>7}{one.after * (not one.shift):>7}".rstrip())
             yield from (Line(short_title(" ".join([lines[1], *map(str.strip, lines[2:])]), self.width)) for _ in lines[1:2])
             yield from self._text(one.cause, 2, " " * VERDICT)
 

@@ -10,7 +10,7 @@ from sim.experiments.batch.answers.batch import batch_answer, changed_sentence
 from sim.experiments.batch.answers.crisis import CrisisWords, help_shares
 from sim.experiments.batch.answers.parts import Answer, Change, Share, Side
 from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
-from sim.experiments.batch.council.findings import completed_runs, meaning_of
+from sim.experiments.batch.council.findings import completed_runs, is_historical, meaning_of
 from sim.experiments.batch.metadata_reader import read_summary
 from sim.experiments.comparison.findings import Findings, all_findings
 from sim.experiments.comparison.gravity import crisis_key
@@ -27,7 +27,6 @@ Data = dict[str, Any]
 CHANCE = Message("A simulation, not a record. Brackets hold 95 % intervals, for chance alone.", context="answer")
 MEMBERS = Message("{alliance} ends with {after} members on average, instead of {before}.", context="answer")
 LIKELIEST = Message("Likeliest ending: “{title}” ({after} %, from {before} %)", context="answer")
-NUCLEAR_WAR = Message("Two nuclear powers fight in some of these runs, but nuclear war is not modelled.", context="answer")
 HALF_A_MEMBER = 0.5
 ENDING = "Ending: "
 """The start of the title of an ending as an outcome."""
@@ -88,7 +87,7 @@ class _Comparison:
             reactions=[*story.reactions()],
             questions=story.settled(),
             limits=[*story.limits()],
-            ending="" if findings.asked or story.is_declined else self._ending(),
+            ending="" if findings.asked or story.is_declined or self._is_history() else self._ending(),
             language=self.language,
         )
 
@@ -155,6 +154,10 @@ class _Comparison:
             alliance = self.wording.text("organisations", self.after.get("focus", ""), alliance)
             yield translate(MEMBERS, language, alliance=alliance, before=before, after=after).replace(" 1 members", " 1 member")
 
+    def _is_history(self) -> bool:
+        """Return whether the world is history with questions. Its endings then say less than those, and may hide one."""
+        return bool(self.after.get("questions")) and is_historical(self.after)
+
     def _ending(self) -> str:
         """Return the likeliest ending with what it means, if it is clearly likelier or rarer than before, by ten points."""
         ending = max(self.findings.compared.get("endings", ()), key=lambda one: one["second"] or 0.0, default=None)
@@ -220,10 +223,7 @@ class _Comparison:
 
     def _closing(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         findings, names = self.findings, {one.name for one in outcomes}
-        yield from () if findings.asked or self.story.is_declined else self._members()
-        fights = [one.get("runs_with", {}).get("nuclear_powers_fight", 0) for one in (self.before, self.after)]
-        if fights[0] != fights[1] and self.story.moments():
-            yield translate(NUCLEAR_WAR, self.language)
+        yield from () if findings.asked or self.story.is_declined or self.story.tells_members else self._members()
         if self.language != ENGLISH:  # the rest is about the English tables below
             return
         assumed = [one["parameters"][0] for one in self.explained.get("assumptions", ()) if one["name"] in names]

@@ -44,9 +44,9 @@ def test_the_figures_are_those_of_both_batches_and_the_change_itself_is_no_headl
     printed, answer = screen(capsys, "batch", file, "--runs", 24), answer_of(OUT, read_summary(OUT))
     parent = lab.batch("real-timeline", runs=24, jobs=1, change=["start=2021-10-01"]).runs
     before, after = (runs["members_end"].mean() for runs in (parent, pl.read_parquet(OUT / "runs.parquet")))
-    shown = re.search(r"ends with ([\d.]+) members on average, instead of (\d(?:\.\d)?)", printed).groups()
+    shown = re.search(r"ends with ([\d.]+) (?:members )?on average,? instead of (\d(?:\.\d)?)", printed).groups()
     assert [*map(float, shown)] == pytest.approx([after, before], abs=0.051)
-    assert "Still, Russia invades Ukraine." in printed and "The CSTO ends with" in printed
+    assert "Still, Russia invades Ukraine." in printed
     assert answer.history and "Russia keeps" not in answer.sentence and "Russia leaves" not in answer.sentence
     assert answer.sentence in printed and answer.sentence in page_text(OUT)
     assert "Two histories" in page_text(OUT) and "Why: " not in page_text(OUT)  # only `compare` finds causes

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import polars as pl
 import pytest
-from experiments.batch.answers.answer_checks import page_text, screen
+from experiments.batch.answers.answer_checks import assert_share, page_text, screen
 
 from sim import lab
 from sim.cli import main
@@ -42,7 +42,7 @@ def test_a_hawk_moves_a_war_and_adds_one_and_the_page_has_them_in_order(capsys):
     title = '<img src=x onerror="alert(1)"> {0} wins'
     printed, answer = answered(capsys, what_if("2000-05-07", {"leader": {"state": "RUS", "character": "hawk"}}, title=title), 40)
     kinds = {(one.kind, one.title) for one in answer.history}
-    assert {("sooner", "War of Russia and Georgia over South Ossetia"), ("new", "Russia attacks Georgia")} <= kinds
+    assert {("sooner", "War of Russia and Georgia over South Ossetia"), ("new", "A further war: Russia attacks Georgia")} <= kinds
     moved = next(one for one in answer.history if one.kind == "sooner" and "Georgia" in one.title)
     wars = pl.read_parquet(OUT / "crises.parquet").filter(
         pl.col("event") == "georgia_war_2008", pl.col("date") < pl.date(2008, 8, 7)
@@ -90,6 +90,14 @@ def test_a_change_that_nothing_reads_is_kept_apart_from_one_that_does_little(cap
         is_read,
     )
     assert INVASION in answer.questions and bool(answer.limits) == ("NATO" in str(effect))
+
+
+def test_an_added_ceasefire_is_answered_by_whether_it_lasts(capsys):
+    _, answer = answered(capsys, what_if("2022-04-15", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "settled"}}), 16)
+    wars = pl.read_parquet(OUT / "crises.parquet").filter(pl.col("date") > pl.date(2022, 4, 15), kind="aggression")
+    again = wars.filter(pl.col("target").is_in(["RUS", "UKR"]), pl.col("aggressor").is_in(["RUS", "UKR"]))["seed"].n_unique()
+    assert "Russia and Ukraine begin no further war until 2024" in answer.sentence and "Kursk" not in answer.sentence
+    assert_share(answer.sentence, "until 2024", 1 - again / 16)
 
 
 def test_a_missing_mechanism_leads(capsys):

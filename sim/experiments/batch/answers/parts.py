@@ -122,6 +122,7 @@ class Moment(NamedTuple):
         shift: How far it has moved, in words.
         sentence: All of this as a sentence.
         cause: Why it differs, if that was traced.
+        size: By how much it differs, as a part of its scale.
     """
 
     kind: str
@@ -139,6 +140,7 @@ class Moment(NamedTuple):
     shift: str = ""
     sentence: str = ""
     cause: str = ""
+    size: float = 0.0
 
 
 class Reaction(NamedTuple):

@@ -10,6 +10,7 @@ import numpy as np
 
 from sim.experiments.comparison.chain import Pair, Reaction
 from sim.experiments.comparison.milestones import CRISIS, SEAT_CHANGES, MilestoneReader
+from sim.experiments.comparison.story.ceasefires import added_ceasefires
 from sim.experiments.comparison.story.limits import limits_of
 from sim.experiments.comparison.story.wording import reaction_text
 from sim.rules.vocab import history, kinds
@@ -75,13 +76,15 @@ def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed:
     events = before.events | after.events
     differing = {entry["event"] for entry in chain if entry["category"] == CRISIS and abs(entry["value"]) > 0.5}
     named = {name for entry in chain for name in entry["key"]}
-    found = {
-        "limits": limits_of(after, [name for name in changed if before.events.get(name) != after.events.get(name)]),
+    own = [name for name in changed if before.events.get(name) != after.events.get(name)]
+    found: Data = {
+        "limits": limits_of(after, own),
         "undated": sorted(name for name, event in events.items() if event.at is None and (event.crisis or name in named)),
         "minor": sorted(name for name in differing & events.keys() if _is_minor(events[name], differing - {name})),
     }
     if not pairs:
         return found
+    found["ceasefires"] = [*added_ceasefires(after, own, pairs)]
     reactions = sorted(_usual_reactions(pairs), key=lambda one: (-round(one["share"], 1), one["date"]))
     gravest = {(one["kind"], one["whom"], one["who"][0]): one for one in reversed(reactions)}  # one cause for each answer
     reactions = [one for one in reactions if one in gravest.values()]
@@ -90,10 +93,10 @@ def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed:
 
 
 def _is_minor(event: EventEntry, differing: set[str]) -> bool:
-    """Return whether a crisis is only the sequel of one that differs too, or is no attack and takes place far away."""
+    """Return whether a crisis is only an episode of another, the sequel of one that differs too, or no attack and far away."""
     crisis = event.crisis
     is_far = crisis is not None and crisis.kind not in ATTACKS and crisis.treaty_territory is False
-    return is_far or not differing.isdisjoint({event.after, *words_in(event.requires)})
+    return is_far or "crisis_open(" in str(event.requires) or not differing.isdisjoint({event.after, *words_in(event.requires)})
 
 
 def _usual_reactions(pairs: Sequence[Pair]) -> Iterator[Data]:

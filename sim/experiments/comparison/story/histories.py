@@ -92,24 +92,26 @@ class Histories:
     def _differing(self, entry: Data, outcome: Outcome, others: int) -> Moment:
         """Return an event that is rarer or likelier, and in which so many `others` do the same."""
         if outcome.value < 0:
-            is_gone = (outcome.first >= NEARLY_ALWAYS and outcome.second < 0.5) or (outcome.first > 0.5 and not outcome.second)
+            is_gone = outcome.first > 0.5 and outcome.second <= 1.0 - NEARLY_ALWAYS
             kind = "gone" if outcome.unit == SHARE and is_gone else "rarer"
         else:
             kind = "new" if outcome.first < NOTABLE else "likelier"
         before, after = outcome.level(outcome.first), outcome.level(outcome.second)
         shown = f"{percentage(1.0 - outcome.second)} %" if kind == "gone" else after
         title, key = self.wording.milestone(entry), crisis_key(entry["key"])
+        if tuple(entry["key"][:2]) == (CRISIS, "aggression"):  # the same states may fight a recorded one too
+            title = translate("A further war: {title}", self.wording.language, context="answer", title=title)
         if others:
             title = translate("{title} (like {n} others)", self.wording.language, context="answer", title=title, n=others)
         is_dated = key[0] == EVENT and key[1] not in self.findings.explained.get("undated", ())
         label = translate(LABELS[kind], self.wording.language, share=shown)
         moment = Moment(kind, label, title, self._state(key), entry["date"], is_dated, before, after, outcome.name, key[1:])
-        return moment._replace(sentence=self._sentence(entry, outcome, title), cause=self.findings.cause(outcome))
+        return moment._replace(
+            sentence=self._sentence(entry, outcome, title), cause=self.findings.cause(outcome), size=outcome.size
+        )
 
     def _sentence(self, entry: Data, outcome: Outcome, title: str) -> str:
         language, how = self.wording.language, self.wording.instead(outcome.first, outcome.second)
-        if tuple(entry["key"][:2]) == (CRISIS, "aggression"):  # the same states may fight a recorded one too
-            title = translate("A further war: {title}", language, context="answer", title=title)
         if outcome.unit != SHARE:
             before, after = outcome.level(outcome.first), outcome.level(outcome.second)
             return translate(COUNTED, language, title=title, before=before, after=after)
@@ -136,7 +138,12 @@ class Histories:
         label, state = translate(LABELS[kind], language, share=share), self._state(crisis_key(entry["key"]))
         moment = Moment(kind, label, title, state, entry["date"], False, "", share, outcome.name)
         return moment._replace(
-            about=(entry["key"][1],), was_day=recorded, shift=shift, sentence=sentence, cause=self.findings.cause(outcome)
+            about=(entry["key"][1],),
+            was_day=recorded,
+            shift=shift,
+            sentence=sentence,
+            cause=self.findings.cause(outcome),
+            size=outcome.size,
         )
 
     def _state(self, key: tuple[str, ...]) -> str:

@@ -14,6 +14,8 @@ from sim.utils.language.messages import translatable
 
 NUCLEAR = "nuclear"
 """The limit that leaves nothing of a question, and so leads the answer."""
+OF_A_RULER = ("ruler", "heir")
+"""The limits that lead unless something grave differs. The others lead only if nothing does."""
 LIMITS = translatable({
     NUCLEAR: "It has no nuclear deterrence: being a great power only makes a state readier to use force.",
     "alliance": "No rule lets a rival answer a change in the members of {name}, which acts only when one of them appeals.",

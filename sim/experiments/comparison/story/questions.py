@@ -37,9 +37,9 @@ class Question(NamedTuple):
         """Whether it may be a headline."""
         return self.moves and self.outcome.is_clear and not self.is_premise
 
-    def is_told_by(self, moment: Moment, size: float) -> bool:
-        """Return whether an event whose share differs by `size` is the same fact."""
-        return not moment.shift and moment.about[0] in self.about and abs(size - self.outcome.size) <= 2 * NOTABLE
+    def is_told_by(self, moment: Moment) -> bool:
+        """Return whether an event is the same fact: it has the question's subject, and differs about as much."""
+        return not moment.shift and moment.about[0] in self.about and abs(moment.size - self.outcome.size) <= 2 * NOTABLE
 
 
 def compared_questions(findings: Findings, after: Data, wording: Wording, since: str) -> list[Question]:

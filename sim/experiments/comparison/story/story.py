@@ -6,27 +6,26 @@ from typing import Any
 
 from sim.experiments.batch.answers.parts import Change, Moment, Reaction, Side
 from sim.experiments.batch.answers.questions import chances, in_sentence
+from sim.experiments.batch.council.findings import completed_runs
 from sim.experiments.comparison.findings import Findings
-from sim.experiments.comparison.gravity import LESSER_HELP, WAR
 from sim.experiments.comparison.outcomes import Outcome
-from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
-from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR
+from sim.experiments.comparison.story.histories import Histories
+from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR, OF_A_RULER
+from sim.experiments.comparison.story.news import WORTH_A_HEADLINE, exodus, ranked_news, what_stays
 from sim.experiments.comparison.story.questions import compared_questions
 from sim.experiments.comparison.story.wording import Wording
 from sim.experiments.formatting.numbers import percentage
 from sim.narration.names import sentence_case
+from sim.utils.language.messages import Message
 from sim.utils.language.translation import ENGLISH, format_number, translate
 
 Data = Mapping[str, Any]
 UNREAD = 0.1
 """The share of pairs with any other crisis, vote or force below which nothing depends on a change. Shares between a twentieth
 and a half are rare: a change that a rule reads usually alters a vote or a fight in nearly every pair."""
-LATER_QUESTION = 0.95
-"""The factor on a question's gravity for each one that its world lists before it."""
-WORTH_A_HEADLINE = 1.0
-"""The gravity of ten points of a war, or twenty of a seat."""
 HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
+NUCLEAR_WAR = Message("Two nuclear powers fight {how}, but nuclear war is not modelled.", context="answer")
 MOST_REACTIONS, MOST_LIMITS = 4, 2
 
 
@@ -50,14 +49,14 @@ class Story:
         self.histories = Histories(findings, after, wording, since)
         self.events = self.histories.changed()
         self.questions = compared_questions(findings, after, wording, since)
-        self._sizes = {one.name: one.size for _, _, one in findings.ranked_events()}
-        self._news = sorted(self._weighed_news(), key=lambda item: -item[0])
+        self._news = ranked_news(self.histories, self.events, self.questions)
         self.has_news = bool(self._news)
         touched, self._limits = findings.explained.get("touched"), findings.explained.get("limits", [])
         self.is_unread = not self.has_news and touched is not None and touched < UNREAD and bool(findings.explained["changes"])
         is_quiet = not self._news or self._news[0][0] < WORTH_A_HEADLINE
-        leading = [one for one in self._limits if one["code"] == NUCLEAR or (is_quiet and not self.is_unread)]
-        self._leading_limit = leading[0] if leading else None
+        leading = [one for one in self._limits if one["code"] == NUCLEAR or (is_quiet and one["code"] in OF_A_RULER)]
+        leading = leading or ([] if self._news or self.is_unread else self._limits)
+        self._leading_limit = leading[0] if leading and not self.is_unread else None
         self.is_declined = self.is_unread or bool(leading)
 
     def _day_of_change(self) -> str:
@@ -66,6 +65,11 @@ class Story:
         days = [found[1] for text in texts if (found := re.match(r"(?:Added|Removed) \((\d{4}-\d\d-\d\d)\)", text))]
         first = self.after.get("first_day") or min((entry["date"] for entry, _ in self.findings.chain()), default="0001-01-01")
         return max(first, min(days, default=self.after.get("variant", {}).get("since", first)))
+
+    @property
+    def tells_members(self) -> bool:
+        """Whether the headline has the number of members."""
+        return any(text in self.headline() for _, text in exodus(self.findings, self.wording))
 
     def moments(self) -> list[Moment]:
         """Return the columns of the two histories. There are none if no event differs, or the model cannot tell."""
@@ -88,39 +92,10 @@ class Story:
             return ""
         (gravity, first), *others = self._news
         if gravity < WORTH_A_HEADLINE:
-            return translate("Only small things change. {finding}", self.language, context="answer", finding=first)
-        seconds = (text for gravity, text in others[:1] if gravity >= WORTH_A_HEADLINE and len(first + text) <= HEADLINE)
-        return " ".join(filter(None, (first, *seconds, self._still())))
-
-    def _weighed_news(self) -> Iterator[tuple[float, str]]:
-        """Yield a sentence with its gravity for each question and event that differs, each fact once, and for a reaction."""
-        asked = [one for one in self.questions if one.is_news]
-        for one in asked:
-            sentence = f"{one.outcome.title} {self.wording.instead(one.outcome.first, one.outcome.second)}."
-            yield WAR * LATER_QUESTION ** self.questions.index(one) * one.outcome.size, sentence
-        for gravity, event in self.events:
-            if not any(one.is_told_by(event, self._sizes[event.name]) for one in asked):
-                yield gravity, event.sentence
-        for one in self.findings.explained.get("reactions", ())[:1]:
-            yield (
-                LESSER_HELP * one["share"],
-                f"{sentence_case(self.wording.reaction(one))} ({self.wording.in_runs(one['share'])}).",
-            )
-
-    def _still(self) -> str:
-        """Return that the gravest recorded crisis comes all the same, if the change is about a state that could alter it."""
-        leader = self.after.get("councils", {}).get(self.after.get("focus"), {}).get("leader")
-        wars = self.after.get("variant", {}).get("wars", {})
-        for one in self.questions:
-            if (
-                not one.moves
-                and one.share >= NEARLY_ALWAYS
-                and one.about & {*wars}
-                and {one.state, leader} & {*self.histories.states}
-            ):
-                statement = in_sentence(one.outcome.title)
-                return translate("Still, {statement}.", self.language, context="answer", statement=statement)
-        return ""
+            first = translate("Only small things change. {finding}", self.language, context="answer", finding=first)
+        fate, still = what_stays(self.histories, self.questions)
+        seconds = (text for gravity, text in others[:1] if gravity >= WORTH_A_HEADLINE and len(fate + first + text) <= HEADLINE)
+        return " ".join(filter(None, (fate, first, *seconds, still)))
 
     def quiet_headline(self) -> str:
         """Return the headline for a change without grave consequences, which says whether any rule has read it."""
@@ -152,17 +127,16 @@ class Story:
                 difference = translate(
                     "{size} points ({low} to {high})", self.language, context="answer", size=size, low=low, high=high
                 )
-            told_by = tuple(event.name for _, event in self.events if one.is_told_by(event, self._sizes[event.name]))
+            told_by = tuple(event.name for _, event in self.events if one.is_told_by(event))
             yield Change(one.outcome.title, one.state, before, after, difference, doubt, told_by)
 
     def settled(self) -> str:
         """Return the questions that do not move as one sentence, or "" if there are none."""
-        listed = chances((one.outcome.title, one.share) for one in self.questions if self.is_declined or not one.moves)
-        if not listed:
-            return ""
-        if self.is_declined:
-            return translate("Not tested against the change: {listed}.", self.language, context="answer", listed=listed)
-        return translate("As before: {listed}.", self.language, context="answer", listed=listed)
+        if self.is_declined:  # a figure would be quoted as a finding
+            listed = ", ".join(in_sentence(one.outcome.title) for one in self.questions)
+            return listed and translate("Left open: {listed}.", self.language, context="answer", listed=listed)
+        listed = chances((one.outcome.title, one.share) for one in self.questions if not one.moves)
+        return listed and translate("As before: {listed}.", self.language, context="answer", listed=listed)
 
     def reactions(self) -> Iterator[Reaction]:
         """Yield the usual reactions to what the change brings, the commonest first."""
@@ -171,7 +145,12 @@ class Story:
 
     def limits(self) -> list[str]:
         """Return the limits of the model that bear on this change, apart from one that is in the headline."""
-        return [self._limit(one) for one in self._limits if one is not self._leading_limit][:MOST_LIMITS]
+        limits = [self._limit(one) for one in self._limits if one is not self._leading_limit]
+        fights = self.after.get("runs_with", {}).get("nuclear_powers_fight", 0)
+        if fights and self.moments():
+            how = self.wording.in_runs(fights / completed_runs(self.after))
+            limits.insert(0, translate(NUCLEAR_WAR, self.language, how=how))
+        return limits[:MOST_LIMITS]
 
     def _limit(self, limit: Data) -> str:
         name = self.wording.text("organisations" if limit["code"] == "alliance" else "states", limit["id"], limit["name"])

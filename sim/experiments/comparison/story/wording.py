@@ -102,6 +102,7 @@ class Wording:
         """Return the title of an item of a chain. That of a moved war is the war's."""
         english = entry["title"].replace(GENERATED_MARK, "")
         english = english.rpartition(": ")[0] if entry["category"] == MOVED else english
+        english = english.replace(" is suspended from ", " drops out of ")  # usually at its own request
         day = date.fromisoformat(entry["date"]).toordinal()
         titles = (self._from_key(entry["key"], day, names) for _, names in self._worlds)
         return sentence_case(next(filter(None, titles), english))

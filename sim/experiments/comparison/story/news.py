@@ -1,0 +1,92 @@
+"""The sentences from which the headline of a story is chosen, each with its gravity."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from sim.experiments.batch.answers.parts import Moment
+from sim.experiments.batch.answers.questions import in_sentence
+from sim.experiments.comparison.findings import Findings
+from sim.experiments.comparison.gravity import LAND, LESSER_HELP, OTHER_CRISIS, SEAT, WAR
+from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
+from sim.experiments.comparison.story.questions import Question
+from sim.experiments.comparison.story.wording import Wording
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import format_number, translate
+
+News = tuple[float, str]
+WORTH_A_HEADLINE = 1.0
+"""The gravity of ten points of a war, or twenty of a seat. Any event that moves by `WIDELY` has at least this."""
+WIDELY = 0.25
+LATER_QUESTION = 0.95
+"""The factor on a question's gravity for each one that its world lists before it."""
+CEASEFIRE, EXODUS, STILL, AS_BEFORE = translatable((
+    "{first} and {second} begin no further war until {year} {how}.",
+    "Other members go too, and the alliance ends with {after} on average instead of {before}.",
+    "Still, {statement}.",
+    "{statement} {how}, about as before.",
+), context="answer")  # fmt: skip
+
+
+def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], questions: Sequence[Question]) -> list[News]:
+    """Return a sentence for each thing that the change brings about but does not itself decide, the gravest first."""
+    findings, wording = histories.findings, histories.wording
+    asked = [one for one in questions if one.is_news]
+    news = [(WAR * LATER_QUESTION ** questions.index(one) * one.outcome.size, _about(one, wording)) for one in asked]
+    for gravity, event in events:
+        is_premise = event.kind == "new" and event.day == histories.since and event.size >= NEARLY_ALWAYS
+        if not is_premise and not any(one.is_told_by(event) for one in asked):
+            news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY)), event.sentence))
+    news += [*_reaction(findings, wording), *_ceasefires(findings, wording), *exodus(findings, wording)]
+    return sorted(news, key=lambda item: -item[0])
+
+
+def _about(question: Question, wording: Wording) -> str:
+    return f"{question.outcome.title} {wording.instead(question.outcome.first, question.outcome.second)}."
+
+
+def _reaction(findings: Findings, wording: Wording) -> Iterator[News]:
+    """Yield the commonest reaction. The alarm of neighbours is graver than a patron's words."""
+    for one in findings.explained.get("reactions", ())[:1]:
+        weight = OTHER_CRISIS if one["kind"] == kinds.EVENT_KINDS[kinds.E_ALARMED] else LESSER_HELP
+        yield weight * one["share"], f"{sentence_case(wording.reaction(one))} ({wording.in_runs(one['share'])})."
+
+
+def _ceasefires(findings: Findings, wording: Wording) -> Iterator[News]:
+    for one in findings.explained.get("ceasefires", ())[:1]:
+        first, second = (wording.text("states", state, name) for state, name in one["states"].items())
+        text = translate(
+            CEASEFIRE, wording.language, first=first, second=second, year=one["year"], how=wording.in_runs(one["share"])
+        )
+        yield LAND, sentence_case(text)
+
+
+def exodus(findings: Findings, wording: Wording) -> Iterator[News]:
+    """Yield that the alliance loses at least one member more than the change takes from it."""
+    own = sum(entry["is_change"] and findings.focus in entry["key"][2:3] for entry, _ in findings.chain())
+    for one in findings.outcomes:
+        if one.name == "members_end" and one.is_clear and own and -one.value - own >= 1.0:
+            before, after = (
+                format_number(value, wording.language, int(round(value, 1) % 1 > 0)) for value in (one.first, one.second)
+            )
+            yield SEAT * (-one.value - own), translate(EXODUS, wording.language, before=before, after=after)
+
+
+def what_stays(histories: Histories, questions: Sequence[Question]) -> tuple[str, str]:
+    """Return the sentences for before and after the news; either may be empty.
+
+    The first is the fate of an invented world, if that does not move. The second is the gravest recorded war that comes all the
+    same, if the change is about a state that could alter it.
+    """
+    after: Mapping[str, Any] = histories.after
+    wording, leader = histories.wording, after.get("councils", {}).get(after.get("focus"), {}).get("leader")
+    first, wars = next(iter(after.get("questions", ())), None), {*after.get("variant", {}).get("wars", ())}
+    steady = [one for one in questions if not one.moves]
+    if first is not None and not first["date"] and questions and questions[0] in steady:
+        how = wording.in_runs(questions[0].share)
+        return translate(AS_BEFORE, wording.language, statement=questions[0].outcome.title, how=how), ""
+    for one in steady:
+        if one.share >= NEARLY_ALWAYS and one.about & wars and {one.state, leader} & {*histories.states}:
+            return "", translate(STILL, wording.language, statement=in_sentence(one.outcome.title))
+    return "", ""
