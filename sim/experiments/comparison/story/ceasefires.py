@@ -17,7 +17,7 @@ def added_ceasefires(scenario: Scenario, events: Collection[str], pairs: Sequenc
     """Yield each dated ceasefire of some events, with the `share` of runs in which its `states` begin no war until `year`."""
     for event in (scenario.events[name] for name in sorted(events) if name in scenario.events):
         for body in bodies(event.do):
-            if isinstance(body, Ceasefire) and event.at is not None:
+            if isinstance(body, Ceasefire) and event.at is not None and body.ends != "government_fallen":  # that is a conquest
                 wars, day = _wars_between(scenario, *body.between), event.at.toordinal()
                 broken = sum(any(one.key in wars and one.day > day for one in pair.second) for pair in pairs)
                 states = {state: in_language(scenario.states[state].name) for state in body.between}

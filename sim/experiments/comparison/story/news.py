@@ -19,6 +19,8 @@ News = tuple[float, str]
 WORTH_A_HEADLINE = 1.0
 """The gravity of ten points of a war, or twenty of a seat. Any event that moves by `WIDELY` has at least this."""
 WIDELY = 0.25
+ELSEWHERE = 0.6
+"""The factor for an event in which none of the changed states takes part."""
 LATER_QUESTION = 0.95
 """The factor on a question's gravity for each one that its world lists before it."""
 CEASEFIRE, EXODUS, STILL, AS_BEFORE = translatable((
@@ -35,8 +37,9 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     asked = [one for one in questions if one.is_news]
     news = [(WAR * LATER_QUESTION ** questions.index(one) * one.outcome.size, _about(one, wording)) for one in asked]
     for gravity, event in events:
-        is_premise = event.kind == "new" and event.day == histories.since and event.size >= NEARLY_ALWAYS
+        is_premise = "fall" in event.about[1:] and event.day == histories.since and event.size >= NEARLY_ALWAYS
         if not is_premise and not any(one.is_told_by(event) for one in asked):
+            gravity *= 1.0 if not histories.states or {event.state, *event.about} & {*histories.states} else ELSEWHERE
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY)), event.sentence))
     news += [*_reaction(findings, wording), *_ceasefires(findings, wording), *exodus(findings, wording)]
     return sorted(news, key=lambda item: -item[0])
