@@ -1,5 +1,7 @@
 """The table and the map of each front of a batch, for `report --tables` and `--figures`."""
 
+import math
+import re
 from collections.abc import Iterator
 
 from sim.experiments.batch.answers.batch import batch_answer
@@ -7,8 +9,9 @@ from sim.experiments.batch.answers.parts import Front
 from sim.experiments.batch.council.findings import Data
 from sim.experiments.formatting.numbers import percentage
 from sim.experiments.formatting.tables import Block
-from sim.experiments.pages.front_map import draw_front, town_name
+from sim.experiments.pages.front_map import RADIUS, draw_front, town_name
 
+PIE = re.compile(r'pathLength="100" stroke-dasharray="([0-9.]+) 100"')
 HEAD = ("crisis", "place", "role", "falls", "falls and is retaken")
 ROLES = {"is_capital": "capital", "is_landing": "allies land here", "starts_lost": "occupied from the start"}
 
@@ -22,7 +25,14 @@ def front_tables(summary: Data) -> list[Block]:
 
 def front_maps(summary: Data) -> dict[str, str]:
     """Return the map of each front by file stem: `front`, `front-2` and so on."""
-    return {"front" + f"-{number}" * (number > 1): draw_front(front) for number, front in enumerate(_fronts(summary), start=1)}
+    maps = (PIE.sub(_pie_in_units, draw_front(front)) for front in _fronts(summary))
+    return {"front" + f"-{number}" * (number > 1): drawing for number, drawing in enumerate(maps, start=1)}
+
+
+def _pie_in_units(pie: re.Match[str]) -> str:
+    """Give a pie's share as a length, because the converters to PNG and PDF ignore `pathLength`."""
+    length = math.pi * RADIUS * float(pie[1]) / 100
+    return f'stroke-dasharray="{length:.2f} 100"' if length else 'stroke-opacity="0"'
 
 
 def _fronts(summary: Data) -> list[Front]:

@@ -90,8 +90,8 @@ def _arrow(start: Point, end: Point, share: float) -> str:
 def _pie(town: Town) -> str:
     x, y = town.place["at"]
     ring = svg.element("circle", class_="landing", r=RADIUS + 4.0) * town.place["is_landing"]
-    share = f"{math.pi * RADIUS * _lost(town):.2f} 100"  # not by `pathLength`, which the converters of figures ignore
-    part = svg.element("circle", class_="fallen", r=RADIUS / 2, stroke_width=RADIUS, stroke_dasharray=share) * (_lost(town) > 0)
+    share = f"{100 * _lost(town):.1f} 100"
+    part = svg.element("circle", class_="fallen", r=RADIUS / 2, stroke_width=RADIUS, pathLength=100, stroke_dasharray=share)
     disc, rim = (svg.element("circle", class_=name, r=RADIUS) for name in ("disc", "rim"))
     return svg.element("g", ring + disc + part + rim, transform=f"translate({x} {y}) rotate(-90)")
 

@@ -31,7 +31,7 @@ def test_the_table_has_whole_names_and_the_map_distinct_ones(tmp_path):
     assert [row[1] for row in table.rows[:2]] == NAMES
     assert all(name in (out / "report.html").read_text(encoding="utf-8") for name in NAMES)
     picture = standalone(drawings_of(out)["front"])
-    assert "... Rumi" in picture and "... Balkhi" in picture and "class=" not in picture
+    assert "... Rumi" in picture and "... Balkhi" in picture and "class=" not in picture and "pathLength" not in picture
 
 
 def test_labels_stay_distinct_wherever_the_names_differ():
