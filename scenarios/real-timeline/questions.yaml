@@ -3,7 +3,7 @@
 
 questions:
   invasion: {title: "Russia invades Ukraine", expression: "fired(ukraine_2022)"}
-  crimea: {title: "Russia seizes Crimea", expression: "fired(crimea_2014) and outcome(crimea_2014) != 'held'"}
+  crimea: {title: "Russia seizes Crimea", expression: "fired(crimea_2014)"}
   georgia: {title: "The war over South Ossetia comes", expression: "fired(georgia_war_2008)"}
   karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "outcome(karabakh_2023) == 'territory_lost'"}
   january: {title: "The CSTO grants Kazakhstan troops", expression: "granted(kazakhstan_2022, CSTO) >= 'peacekeepers'"}

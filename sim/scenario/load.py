@@ -32,11 +32,11 @@ from sim.scenario.merging.extends import (
 from sim.scenario.merging.hidden_events import has_hidden_events
 from sim.scenario.merging.neighbours import entry_override
 from sim.scenario.merging.override import overridden
+from sim.scenario.merging.questions import drop_unanswerable_questions
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.removals import blamed_on_removals
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import Reader, read_without_vanished
-from sim.scenario.merging.questions import drop_unanswerable_questions
 from sim.scenario.merging.what_if import expand_what_if
 from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text

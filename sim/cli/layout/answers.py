@@ -92,12 +92,12 @@ class _Layout:
             *self._text(answer.changed, 2),
             *(line._replace(is_bold=True) for line in self._text(answer.sentence, 3)),
             *(line for text in answer.warnings[:MOST_WARNINGS] for line in self._text(f"Warning: {text}", 3, hanging=2)),
+            *self._text(" ".join(answer.limits), 3),
             *(line for step in steps for line in self._text(step, 2, hanging=27)),
             *self._text(" ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts))), prose),
             *([*gap, *body] if body else []),
             *gap,
             *self._text(answer.questions, 3),
-            *self._text(" ".join(answer.limits), 3),
             *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),
             *self._text(
                 " ".join([*([f"The page has {rest}."] if rest else []), *filter(None, [answer.ending]), *answer.closing]), 5

@@ -148,11 +148,11 @@ class _Comparison:
         """Yield a clear change in the number of members at the end."""
         members, language = next((one for one in self.findings.outcomes if one.name == "members_end"), None), self.language
         if members is not None and members.is_clear and abs(members.value) >= HALF_A_MEMBER:
-            before, after = (format_number(one, language, int(round(one, 1) % 1 > 0)) for one in (members.first, members.second))
+            before, after = self.wording.members(members.first), self.wording.members(members.second)
             called = self.after.get("councils", {}).get(self.after.get("focus"), {}).get("names", {"": "the alliance"})
             alliance = sentence_case([*called.values()][-1])  # the rows above may be about another organisation
             alliance = self.wording.text("organisations", self.after.get("focus", ""), alliance)
-            yield translate(MEMBERS, language, alliance=alliance, before=before, after=after).replace(" 1 members", " 1 member")
+            yield translate(MEMBERS, language, alliance=alliance, before=before, after=after)
 
     def _is_history(self) -> bool:
         """Return whether the world is history with questions. Its endings then say less than those, and may hide one."""

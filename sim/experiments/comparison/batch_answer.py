@@ -11,6 +11,7 @@ from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import file_digest
 from sim.experiments.batch.layout import AGAINST_PARENT, CARD
 from sim.experiments.batch.metadata_reader import read_json
+from sim.utils.language.translation import ENGLISH
 
 Data = dict[str, Any]
 PARENT_TITLE = 45
@@ -26,7 +27,7 @@ def stored_comparison(folder: Path) -> Data | None:
     return stored if stored and stored.get("card") == file_digest(folder / CARD) else None
 
 
-def answer_of(folder: Path, summary: Data, language: str = "en") -> Answer:
+def answer_of(folder: Path, summary: Data, language: str = ENGLISH) -> Answer:
     """Return the answer of the finished batch in a folder, given its summary. Only a comparison has another `language`."""
     own = batch_answer(summary)
     if not own.parent or (stored := stored_comparison(folder)) is None:
@@ -38,7 +39,7 @@ def answer_of(folder: Path, summary: Data, language: str = "en") -> Answer:
     (answer,) = comparison_answers(
         stored["comparison"], stored["explanation"], {other["scenario"]: summary}, wording_for(language, [folder])
     )
-    if language != "en":
+    if language != ENGLISH:
         return answer._replace(examples=own.examples, parent=own.parent)
     parent = short_title(stored["explanation"]["titles"]["scenarios"][stored["comparison"]["first"]], PARENT_TITLE)
     part = f"; the first {other['runs']:,}" if other["runs"] < completed_runs(summary) else ","

@@ -42,7 +42,7 @@ class DerivedOutcomes(NamedTuple):
 
 
 class RunTable(NamedTuple):
-    """One scenario's runs. Of the `summary`, only the entries that name its statistics, measures, endings and questions are read."""
+    """One scenario's runs. Of the `summary`, only its statistics, measures, endings and questions are read."""
 
     name: str
     columns: Sequence[str]

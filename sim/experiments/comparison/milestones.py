@@ -197,6 +197,7 @@ class MilestoneReader:
     def _seat_change(self, row: Row) -> Milestone:
         verb = SEAT_CHANGES[row.kind]
         key = (MEMBERSHIP, self._id(row.who), self.names.organisations[row.organisation], verb)
+        verb = "drops out of" if row.kind == kinds.E_SUSPENDED else verb  # a suspension is usually at its own request
         text = sentence_case(f"{self._state(row.who)} {verb} {self.names.called(row.organisation, row.day)}")
         return Milestone(key, row.day, MEMBERSHIP, text, text, row=row)
 

@@ -87,7 +87,7 @@ class PairSearch:
     def __init__(self, change: TheChange, seed: int, explain: Callable[["PairSearch", Milestone, int], Path | None]) -> None:
         self.change, self._explain = change, explain
         self.runs = [RunRecord(reader, seed) for reader in change.readers]
-        alone = [(one, int(side)) for one, side in unmatched(Pair(seed, *(run.milestones for run in self.runs)))]
+        alone = [(one, int(side)) for one, side in unmatched(Pair(seed, self.runs[0].milestones, self.runs[1].milestones))]
         self.alone = sorted(alone, key=lambda one: (one[0].day, one[1]))
         influences = [Influence(one, side, change.reach_of(one, side)) for one, side in self.alone if one.category != MOVED]
         for name in sorted(change.with_other_effects & self.runs[0].events.keys() & self.runs[1].events.keys()):

@@ -47,7 +47,7 @@ class Flags:
     def _address(self, state: str) -> str:
         source = self._own.get(state) or asset("flags", f"{TWO_LETTERS[state]}.svg").read_text(encoding="utf-8")
         if "xmlns=" not in source:  # the window draws such a flag, but a browser does not
-            source = source.replace("<svg", '<svg xmlns="http://www.w3.org/2000/svg"', 1)
+            source = re.sub("(?<=<svg)", ' xmlns="http://www.w3.org/2000/svg"', source, count=1)
         return source if RASTER.fullmatch(source) else f"data:image/svg+xml;base64,{base64.b64encode(source.encode()).decode()}"
 
 

@@ -11,16 +11,17 @@ from sim.experiments.batch.layout import SCENARIO_COPY
 from sim.experiments.batch.metadata_reader import has_current_rules, rules_label
 from sim.experiments.formatting.tables import Block
 from sim.utils.asset_paths import asset
+from sim.utils.language.translation import ENGLISH
 
 STYLE = Path(__file__).with_name("report.css")
 
 
-def document(title: str, parts: Iterable[str], header: str = "", style: str = "", language: str = "en") -> str:
+def document(title: str, parts: Iterable[str], header: str = "", style: str = "", language: str = ENGLISH) -> str:
     """Return a whole page. `parts` and `header` are markup, and without a header the title stands there.
 
     `language` is that of the header. The parts are in English, unless they say otherwise.
     """
-    spoken = f' lang="{escape(language)}"' * (language != "en")
+    spoken = f' lang="{escape(language)}"' * (language != ENGLISH)
     return (
         '<!doctype html>\n<html lang="en"><head><meta charset="utf-8">'
         '<meta name="viewport" content="width=device-width, initial-scale=1">'

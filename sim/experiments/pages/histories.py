@@ -10,7 +10,10 @@ from sim.experiments.pages.document import paragraph, text
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import ENGLISH, translate
 
-SIGNS = {"change": "&#9670;", "gone": "×", "rarer": "−", "new": "+", "likelier": "+", "sooner": "‹", "later": "›", "stays": "="}
+SIGNS = {
+    "change": "&#9670;", "gone": "&times;", "rarer": "&minus;", "new": "+", "likelier": "+", "sooner": "&lsaquo;",
+    "later": "&rsaquo;", "stays": "=",
+}  # fmt: skip
 TRACKS = translatable(("Without it", "This world"), context="answer")
 MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 LONGEST_TITLE = 64
@@ -85,7 +88,8 @@ def _column(moment: Moment, flag: str, when: str, arrow: str) -> str:
     is_linked = moment.was_title or moment.kind in ("gone", "rarer", "likelier", "stays")
     was = f'<small class="was">{text(moment.shift or f"{moment.before} → {moment.after}" * bool(moment.before))}</small>'
     return (
-        f'<li class="{moment.kind}" title="{escape(moment.sentence)}"><span class="spoken">{text(when)}: {text(moment.sentence)}</span>'
+        f'<li class="{moment.kind}" title="{escape(moment.sentence)}">'
+        f'<span class="spoken">{text(when)}: {text(moment.sentence)}</span>'
         f'<div aria-hidden="true">{above}<div class="link{" drawn" * bool(is_linked)}">{arrow}</div>'
         f'<div class="below"><i class="sign">{SIGNS[moment.kind]}</i><b class="pill">{text(moment.label)}</b>'
         f"<small>{flag}{text(when)}</small><span>{_title(moment.title)}</span>{was}</div></div></li>"

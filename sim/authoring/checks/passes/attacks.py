@@ -40,7 +40,7 @@ def crises_that_cannot_begin(view: LintContext) -> None:
 def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date) -> str | None:
     """Return why a state cannot make this attack between two days (`sim.rules.world.queries.can_attack`), or None."""
     name = attacker_of(view.scenario, crisis)
-    if view.may_change("active_military", name) or view.may_change("troops_at_home", name):
+    if name is None or view.may_change("active_military", name) or view.may_change("troops_at_home", name):
         return None
     return obstacle_of_state(view.scenario, crisis, first, last, most_garrisoned(view, name))
 

@@ -7,7 +7,7 @@ from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.crisis import CrisisWords
 from sim.experiments.batch.answers.front import front_of
 from sim.experiments.batch.answers.parts import Answer, Figure
-from sim.experiments.batch.answers.questions import chances, in_sentence, open_questions
+from sim.experiments.batch.answers.questions import as_sentences, in_sentence, open_questions
 from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
 from sim.experiments.batch.council import findings
 from sim.experiments.batch.council.findings import Data
@@ -31,8 +31,8 @@ def batch_answer(summary: Data) -> Answer:
     if not runs:
         return Answer(_question(title, summary), "No run completed.", warnings=[*warnings_of(summary)])
     answer = Answer(_question(title, summary), _appeals_sentence(summary), chance=chance_sentence(runs))
-    listed = chances((one["meaning"], one["value"]) for one in open_questions(summary))
-    answer = answer._replace(warnings=[*warnings_of(summary)], questions=f"In these runs, {listed}." * bool(listed))
+    questions = as_sentences([(one["meaning"], one["value"]) for one in open_questions(summary)])
+    answer = answer._replace(warnings=[*warnings_of(summary)], questions=questions)
     if not findings.has_findings(summary):
         return answer._replace(closing=[findings.ending_text(summary)])
     crises = [CrisisWords(summary, course) for course in summary["crisis_courses"]]
@@ -143,11 +143,8 @@ def _about_invented_world(answer: Answer, summary: Data) -> Answer:
     closing = [findings.ending_text(summary, with_ending=False), *answer.closing[1:]]
     if not (asked := open_questions(summary)):
         return answer._replace(sentence=sentence, facts=[other], closing=closing, measures=findings.measure_texts(summary))
-    fate, listed = (
-        f"{asked[0]['meaning']} {words.in_runs(asked[0]['value'])}.",
-        chances((one["meaning"], one["value"]) for one in asked[1:]),
-    )
-    questions = f"In these runs, {listed}." * bool(listed)
+    fate = f"{asked[0]['meaning']} {words.in_runs(asked[0]['value'])}."
+    questions = as_sentences([(one["meaning"], one["value"]) for one in asked[1:]])
     return answer._replace(sentence=f"{fate} {sentence}", facts=[other], closing=closing, questions=questions)
 
 

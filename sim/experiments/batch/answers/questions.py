@@ -1,7 +1,7 @@
 """A world's questions in an answer: which are still open, and their chances on one line."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
@@ -26,7 +26,9 @@ def in_sentence(statement: str) -> str:
     return re.sub(r"^(The|An?) ", lambda article: article[0].lower(), statement)
 
 
-def chances(statements: Iterable[tuple[str, float]]) -> str:
-    """Return statements with their shares of runs as a list for the middle of a sentence. Equal neighbours share a figure."""
-    groups = groupby(statements, key=lambda one: percentage(one[1]))
-    return "; ".join(f"{', '.join(in_sentence(title) for title, _ in own)} ({share} %)" for share, own in groups)
+def as_sentences(statements: Sequence[tuple[str, float]], opening: str = "In these runs:", never: str = "In no run:") -> str:
+    """Return statements with their shares of runs. Equal neighbours share a figure, and those that never hold a sentence."""
+    groups = groupby((one for one in statements if one[1]), key=lambda one: percentage(one[1]))
+    listed = "; ".join(f"{', '.join(in_sentence(title) for title, _ in own)} ({share} %)" for share, own in groups)
+    absent = ", ".join(in_sentence(title) for title, share in statements if not share)
+    return " ".join(f"{start} {rest}." for start, rest in ((opening, listed), (never, absent)) if rest)

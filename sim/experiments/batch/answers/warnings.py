@@ -1,13 +1,13 @@
 """How the runs of a batch differ from what its author wrote: events that never happen, skipped entries and failed runs."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any
 
 from sim.experiments.batch.answers.words import short_title
 from sim.experiments.batch.council.findings import completed_runs
 from sim.experiments.batch.failed_runs import failed_runs_text
 
-Data = Mapping[str, Any]
+Data = dict[str, Any]
 VOID = "The change takes place in no run, so these runs say nothing about it."
 LONGEST_TITLE = 50
 

@@ -10,7 +10,7 @@ import numpy as np
 
 from sim.experiments.comparison.chain import Pair, Reaction
 from sim.experiments.comparison.milestones import CRISIS, SEAT_CHANGES, MilestoneReader
-from sim.experiments.comparison.story.ceasefires import added_ceasefires
+from sim.experiments.comparison.story.aftermath import aftermath
 from sim.experiments.comparison.story.limits import limits_of
 from sim.experiments.comparison.story.wording import reaction_text
 from sim.rules.vocab import history, kinds
@@ -84,7 +84,7 @@ def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed:
     }
     if not pairs:
         return found
-    found["ceasefires"] = [*added_ceasefires(after, own, pairs)]
+    found["aftermath"] = [*aftermath(after, own, pairs)]
     reactions = sorted(_usual_reactions(pairs), key=lambda one: (-round(one["share"], 1), one["date"]))
     gravest = {(one["kind"], one["whom"], one["who"][0]): one for one in reversed(reactions)}  # one cause for each answer
     reactions = [one for one in reactions if one in gravest.values()]

@@ -52,7 +52,7 @@ class Histories:
         since: The day of the change.
     """
 
-    def __init__(self, findings: Findings, after: Data, wording: Wording, since: str) -> None:
+    def __init__(self, findings: Findings, after: dict[str, Any], wording: Wording, since: str) -> None:
         self.findings, self.after, self.wording, self.since = findings, after, wording, since
         self.states: Collection[str] = after.get("variant", {}).get("states", ())
 
@@ -105,7 +105,9 @@ class Histories:
             title = translate("{title} (like {n} others)", self.wording.language, context="answer", title=title, n=others)
         is_dated = key[0] == EVENT and key[1] not in self.findings.explained.get("undated", ())
         label = translate(LABELS[kind], self.wording.language, share=shown)
-        moment = Moment(kind, label, title, self._state(key), entry["date"], is_dated, before, after, outcome.name, key[1:])
+        clause, _, crisis = title.partition(": ")
+        shown = f"{clause} ({crisis})" if entry["category"] in (HELP, DEFEAT) else title
+        moment = Moment(kind, label, shown, self._state(key), entry["date"], is_dated, before, after, outcome.name, key[1:])
         return moment._replace(
             sentence=self._sentence(entry, outcome, title), cause=self.findings.cause(outcome), size=outcome.size
         )

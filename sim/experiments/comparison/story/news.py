@@ -6,14 +6,15 @@ from typing import Any
 from sim.experiments.batch.answers.parts import Moment
 from sim.experiments.batch.answers.questions import in_sentence
 from sim.experiments.comparison.findings import Findings
-from sim.experiments.comparison.gravity import LAND, LESSER_HELP, OTHER_CRISIS, SEAT, WAR
+from sim.experiments.comparison.gravity import LAND, LEADER, LESSER_HELP, OTHER_CRISIS, SEAT, WAR
+from sim.experiments.comparison.milestones import HELP
 from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
 from sim.experiments.comparison.story.questions import Question
 from sim.experiments.comparison.story.wording import Wording
 from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
 from sim.utils.language.messages import translatable
-from sim.utils.language.translation import format_number, translate
+from sim.utils.language.translation import translate
 
 News = tuple[float, str]
 WORTH_A_HEADLINE = 1.0
@@ -23,8 +24,12 @@ ELSEWHERE = 0.6
 """The factor for an event in which none of the changed states takes part."""
 LATER_QUESTION = 0.95
 """The factor on a question's gravity for each one that its world lists before it."""
-CEASEFIRE, EXODUS, STILL, AS_BEFORE = translatable((
-    "{first} and {second} begin no further war until {year} {how}.",
+LASTS = translatable({
+    "ceasefire": "{first} and {second} begin no further war until {year} {how}.",
+    "government": "The new government of {first} is not overthrown {how}.",
+    "seat": "{first} stays an active member until {year} {how}.",
+}, context="answer")  # fmt: skip
+EXODUS, STILL, AS_BEFORE = translatable((
     "Other members go too, and the alliance ends with {after} on average instead of {before}.",
     "Still, {statement}.",
     "{statement} {how}, about as before.",
@@ -35,13 +40,23 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     """Return a sentence for each thing that the change brings about but does not itself decide, the gravest first."""
     findings, wording = histories.findings, histories.wording
     asked = [one for one in questions if one.is_news]
-    news = [(WAR * LATER_QUESTION ** questions.index(one) * one.outcome.size, _about(one, wording)) for one in asked]
+    left = {entry["key"][1] for entry, _ in findings.chain() if entry["is_change"] and entry["key"][-1] == "leaves"}
+
+    def nearness(*parties: str) -> float:
+        return 1.0 if not histories.states or not any(parties) or {*parties} & {*histories.states} else ELSEWHERE
+
+    news = [
+        (WAR * LATER_QUESTION ** questions.index(one) * one.outcome.size * nearness(one.state), _about(one, wording))
+        for one in asked
+        if one.state not in left
+    ]
     for gravity, event in events:
-        is_premise = "fall" in event.about[1:] and event.day == histories.since and event.size >= NEARLY_ALWAYS
+        is_own_fall = "fall" in event.about[1:] and event.day == histories.since and event.size >= NEARLY_ALWAYS
+        is_premise = is_own_fall or (event.name.startswith(HELP) and event.state in left)  # no alliance helps one that has left
         if not is_premise and not any(one.is_told_by(event) for one in asked):
-            gravity *= 1.0 if not histories.states or {event.state, *event.about} & {*histories.states} else ELSEWHERE
+            gravity *= nearness(event.state, *event.about)
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY)), event.sentence))
-    news += [*_reaction(findings, wording), *_ceasefires(findings, wording), *exodus(findings, wording)]
+    news += [*_reaction(findings, wording), *exodus(findings, wording)]
     return sorted(news, key=lambda item: -item[0])
 
 
@@ -56,13 +71,16 @@ def _reaction(findings: Findings, wording: Wording) -> Iterator[News]:
         yield weight * one["share"], f"{sentence_case(wording.reaction(one))} ({wording.in_runs(one['share'])})."
 
 
-def _ceasefires(findings: Findings, wording: Wording) -> Iterator[News]:
-    for one in findings.explained.get("ceasefires", ())[:1]:
-        first, second = (wording.text("states", state, name) for state, name in one["states"].items())
-        text = translate(
-            CEASEFIRE, wording.language, first=first, second=second, year=one["year"], how=wording.in_runs(one["share"])
-        )
-        yield LAND, sentence_case(text)
+def what_lasts(findings: Findings, wording: Wording) -> Iterator[News]:
+    """Yield whether the change itself lasts. Where a government or a seat often does not, an event says so."""
+    for one in findings.explained.get("aftermath", ())[:1]:
+        names = [wording.text("states", state, name) for state, name in one["states"].items()]
+        values = {"first": names[0], "second": names[-1], "year": one["year"], "how": wording.in_runs(one["share"])}
+        if one["code"] == "ceasefire" or one["share"] > 0.5:
+            yield (
+                LAND if one["code"] == "ceasefire" else LEADER,
+                sentence_case(translate(LASTS[one["code"]], wording.language, **values)),
+            )
 
 
 def exodus(findings: Findings, wording: Wording) -> Iterator[News]:
@@ -70,9 +88,7 @@ def exodus(findings: Findings, wording: Wording) -> Iterator[News]:
     own = sum(entry["is_change"] and findings.focus in entry["key"][2:3] for entry, _ in findings.chain())
     for one in findings.outcomes:
         if one.name == "members_end" and one.is_clear and own and -one.value - own >= 1.0:
-            before, after = (
-                format_number(value, wording.language, int(round(value, 1) % 1 > 0)) for value in (one.first, one.second)
-            )
+            before, after = wording.members(one.first), wording.members(one.second)
             yield SEAT * (-one.value - own), translate(EXODUS, wording.language, before=before, after=after)
 
 

@@ -12,8 +12,8 @@ from sim.experiments.comparison.outcomes import NOTABLE, SHARE, Outcome
 from sim.experiments.comparison.story.wording import Wording
 
 Data = Mapping[str, Any]
-TOO_FAR_APART = 0.15
-"""The difference from which a question is not "as before", even if chance may explain it."""
+MOVED, TOO_FAR_APART = 0.1, 0.15
+"""The differences from which a question is not "as before": if it is clear, and even if chance may explain it."""
 
 
 class Question(NamedTuple):
@@ -30,7 +30,7 @@ class Question(NamedTuple):
     @property
     def moves(self) -> bool:
         """Whether it needs a row of its own."""
-        return self.outcome.size >= (NOTABLE if self.outcome.is_clear else TOO_FAR_APART)
+        return self.outcome.size >= (MOVED if self.outcome.is_clear else TOO_FAR_APART)
 
     @property
     def is_news(self) -> bool:
@@ -42,7 +42,7 @@ class Question(NamedTuple):
         return not moment.shift and moment.about[0] in self.about and abs(moment.size - self.outcome.size) <= 2 * NOTABLE
 
 
-def compared_questions(findings: Findings, after: Data, wording: Wording, since: str) -> list[Question]:
+def compared_questions(findings: Findings, after: dict[str, Any], wording: Wording, since: str) -> list[Question]:
     """Return the questions that move, or are still open on the day `since`, in the world's order. `after` is the summary."""
     own = [entry for entry, _ in findings.chain() if entry["is_change"]]
     premises = [{*entry["key"][1:3]} if entry["category"] == MEMBERSHIP else {entry["event"]} for entry in own]

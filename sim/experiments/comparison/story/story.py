@@ -5,18 +5,18 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from sim.experiments.batch.answers.parts import Change, Moment, Reaction, Side
-from sim.experiments.batch.answers.questions import chances, in_sentence
-from sim.experiments.batch.council.findings import completed_runs
+from sim.experiments.batch.answers.questions import as_sentences, in_sentence
 from sim.experiments.comparison.findings import Findings
+from sim.experiments.comparison.milestones import EVENT
 from sim.experiments.comparison.outcomes import Outcome
 from sim.experiments.comparison.story.histories import Histories
 from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR, OF_A_RULER
-from sim.experiments.comparison.story.news import WORTH_A_HEADLINE, exodus, ranked_news, what_stays
+from sim.experiments.comparison.story.news import WORTH_A_HEADLINE, exodus, ranked_news, what_lasts, what_stays
 from sim.experiments.comparison.story.questions import compared_questions
 from sim.experiments.comparison.story.wording import Wording
 from sim.experiments.formatting.numbers import percentage
 from sim.narration.names import sentence_case
-from sim.utils.language.messages import Message
+from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import ENGLISH, format_number, translate
 
 Data = Mapping[str, Any]
@@ -26,6 +26,11 @@ and a half are rare: a change that a rule reads usually alters a vote or a fight
 HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
 NUCLEAR_WAR = Message("Two nuclear powers fight {how}, but nuclear war is not modelled.", context="answer")
+NOT_REPLACED = Message(
+    "A recorded war that loses its cause is not replaced: another comes only if the change makes war likelier.", context="answer"
+)
+AS_BEFORE, STILL_NEVER = translatable(("As before:", "Still in no run:"), context="answer")
+OFTEN = 0.1
 MOST_REACTIONS, MOST_LIMITS = 4, 2
 
 
@@ -43,7 +48,7 @@ class Story:
         wording: The language.
     """
 
-    def __init__(self, findings: Findings, after: Data, wording: Wording) -> None:
+    def __init__(self, findings: Findings, after: dict[str, Any], wording: Wording) -> None:
         self.findings, self.after, self.wording, self.language = findings, after, wording, wording.language
         since = self._day_of_change()
         self.histories = Histories(findings, after, wording, since)
@@ -90,12 +95,12 @@ class Story:
             )
         if not self._news:
             return ""
-        (gravity, first), *others = self._news
+        (gravity, first), *others = sorted([*self._news, *what_lasts(self.findings, self.wording)], key=lambda item: -item[0])
         if gravity < WORTH_A_HEADLINE:
             first = translate("Only small things change. {finding}", self.language, context="answer", finding=first)
         fate, still = what_stays(self.histories, self.questions)
         seconds = (text for gravity, text in others[:1] if gravity >= WORTH_A_HEADLINE and len(fate + first + text) <= HEADLINE)
-        return " ".join(filter(None, (fate, first, *seconds, still)))
+        return " ".join(filter(None, (fate, first, *seconds, self._nuclear_war(OFTEN) or still)))
 
     def quiet_headline(self) -> str:
         """Return the headline for a change without grave consequences, which says whether any rule has read it."""
@@ -114,7 +119,8 @@ class Story:
             context="answer",
             share=percentage(touched),
         )
-        return f"{text} {read}" if touched >= UNREAD else text
+        lasts = [sentence for _, sentence in what_lasts(self.findings, self.wording)]
+        return " ".join([*lasts, text, *[read] * (touched >= UNREAD)])
 
     def rows(self) -> Iterator[Change]:
         """Yield the questions that move."""
@@ -127,7 +133,9 @@ class Story:
                 difference = translate(
                     "{size} points ({low} to {high})", self.language, context="answer", size=size, low=low, high=high
                 )
-            told_by = tuple(event.name for _, event in self.events if one.is_told_by(event))
+            told_by = tuple(
+                event.name for _, event in self.events if one.is_told_by(event) or (event.shift and event.about[0] in one.about)
+            )
             yield Change(one.outcome.title, one.state, before, after, difference, doubt, told_by)
 
     def settled(self) -> str:
@@ -135,8 +143,8 @@ class Story:
         if self.is_declined:  # a figure would be quoted as a finding
             listed = ", ".join(in_sentence(one.outcome.title) for one in self.questions)
             return listed and translate("Left open: {listed}.", self.language, context="answer", listed=listed)
-        listed = chances((one.outcome.title, one.share) for one in self.questions if not one.moves)
-        return listed and translate("As before: {listed}.", self.language, context="answer", listed=listed)
+        steady = [(one.outcome.title, one.share) for one in self.questions if not one.moves]
+        return as_sentences(steady, translate(AS_BEFORE, self.language), translate(STILL_NEVER, self.language))
 
     def reactions(self) -> Iterator[Reaction]:
         """Yield the usual reactions to what the change brings, the commonest first."""
@@ -146,11 +154,19 @@ class Story:
     def limits(self) -> list[str]:
         """Return the limits of the model that bear on this change, apart from one that is in the headline."""
         limits = [self._limit(one) for one in self._limits if one is not self._leading_limit]
-        fights = self.after.get("runs_with", {}).get("nuclear_powers_fight", 0)
-        if fights and self.moments():
-            how = self.wording.in_runs(fights / completed_runs(self.after))
-            limits.insert(0, translate(NUCLEAR_WAR, self.language, how=how))
+        limits += filter(None, [self._nuclear_war(0.0)] * (not self._nuclear_war(OFTEN)))
+        wars = self.after.get("variant", {}).get("wars", ())
+        limits += [translate(NOT_REPLACED, self.language)] * any(
+            one.kind == "gone" and one.about[0] in wars and one.name.startswith(EVENT) for one in self.moments()
+        )
         return limits[:MOST_LIMITS]
+
+    def _nuclear_war(self, least: float) -> str:
+        """Return how often nuclear powers fight, if that is in more than some share of the runs of a story."""
+        share = self.after.get("runs_with", {}).get("nuclear_powers_fight", 0) / max(
+            1, self.after.get("counts", {}).get("runs", 0)
+        )
+        return translate(NUCLEAR_WAR, self.language, how=self.wording.in_runs(share)) if share > least and self.moments() else ""
 
     def _limit(self, limit: Data) -> str:
         name = self.wording.text("organisations" if limit["code"] == "alliance" else "states", limit["id"], limit["name"])

@@ -24,7 +24,7 @@ from sim.rules.vocab import kinds
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
 from sim.utils.language.messages import translatable
-from sim.utils.language.translation import ENGLISH, names_in, translate
+from sim.utils.language.translation import ENGLISH, format_number, names_in, translate
 
 Data = Mapping[str, Any]
 RECORDED = " than its recorded date, "
@@ -74,6 +74,10 @@ class Wording:
             was = translate("all" if before else "none", self.language, context="instead of")
         return translate("{runs} instead of {before}", self.language, context="answer", runs=self.in_runs(after), before=was)
 
+    def members(self, mean: float) -> str:
+        """Return a mean number of members. It has a decimal unless it is a whole number above 1, and so is always plural."""
+        return format_number(mean, self.language, int(round(mean, 1) % 1 > 0 or mean < 1.5))
+
     def text(self, section: str, name: str, english: str) -> str:
         """Return the title of an event, question or ending, or the name of a state or organisation."""
         for scenario, names in self._worlds:
@@ -102,7 +106,6 @@ class Wording:
         """Return the title of an item of a chain. That of a moved war is the war's."""
         english = entry["title"].replace(GENERATED_MARK, "")
         english = english.rpartition(": ")[0] if entry["category"] == MOVED else english
-        english = english.replace(" is suspended from ", " drops out of ")  # usually at its own request
         day = date.fromisoformat(entry["date"]).toordinal()
         titles = (self._from_key(entry["key"], day, names) for _, names in self._worlds)
         return sentence_case(next(filter(None, titles), english))
