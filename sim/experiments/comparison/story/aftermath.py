@@ -37,7 +37,7 @@ def _undone_by(scenario: Scenario, body: EffectBody) -> tuple[str, Sequence[str]
     if isinstance(body, Leader):
         return "government", [body.state], {(GOVERNMENT, body.state, "fall")}
     if isinstance(body, Join) and body.organisation == scenario.focus:
-        exits = {(MEMBERSHIP, body.state, body.organisation, verb) for verb in SEAT_CHANGES.values() if verb != "joins"}
+        exits: set[Key] = {(MEMBERSHIP, body.state, body.organisation, verb) for verb in SEAT_CHANGES.values() if verb != "joins"}
         return "seat", [body.state], exits
     return "", (), set()
 

@@ -6,7 +6,7 @@ from typing import Any
 from sim.experiments.batch.answers.parts import Moment
 from sim.experiments.batch.answers.questions import in_sentence
 from sim.experiments.comparison.findings import Findings
-from sim.experiments.comparison.gravity import LAND, LEADER, LESSER_HELP, OTHER_CRISIS, SEAT, WAR
+from sim.experiments.comparison.gravity import LAND, LEADER, LESSER_HELP, SEAT, WAR
 from sim.experiments.comparison.milestones import HELP
 from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
 from sim.experiments.comparison.story.questions import Question
@@ -26,7 +26,7 @@ LATER_QUESTION = 0.95
 """The factor on a question's gravity for each one that its world lists before it."""
 LASTS = translatable({
     "ceasefire": "{first} and {second} begin no further war until {year} {how}.",
-    "government": "The new government of {first} is not overthrown {how}.",
+    "government": "The new government of {first} escapes overthrow {how}.",
     "seat": "{first} stays an active member until {year} {how}.",
 }, context="answer")  # fmt: skip
 EXODUS, STILL, AS_BEFORE = translatable((
@@ -67,7 +67,7 @@ def _about(question: Question, wording: Wording) -> str:
 def _reaction(findings: Findings, wording: Wording) -> Iterator[News]:
     """Yield the commonest reaction. The alarm of neighbours is graver than a patron's words."""
     for one in findings.explained.get("reactions", ())[:1]:
-        weight = OTHER_CRISIS if one["kind"] == kinds.EVENT_KINDS[kinds.E_ALARMED] else LESSER_HELP
+        weight = SEAT if one["kind"] == kinds.EVENT_KINDS[kinds.E_ALARMED] else LESSER_HELP
         yield weight * one["share"], f"{sentence_case(wording.reaction(one))} ({wording.in_runs(one['share'])})."
 
 
