@@ -79,6 +79,11 @@ def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed:
     own = [name for name in changed if before.events.get(name) != after.events.get(name)]
     found: Data = {
         "limits": limits_of(after, own),
+        "landless": [
+            name
+            for name, traits in zip(readers[1].names.states, readers[1].start.setting.traits, strict=False)
+            if traits["is_landless"]
+        ],
         "undated": sorted(name for name, event in events.items() if event.at is None and (event.crisis or name in named)),
         "minor": sorted(name for name in differing & events.keys() if _is_minor(events[name], differing - {name})),
     }

@@ -6,6 +6,7 @@ from datetime import date
 from typing import Any
 
 from sim.experiments.batch.answers.parts import Moment
+from sim.experiments.batch.answers.questions import in_sentence
 from sim.experiments.batch.council.findings import completed_runs
 from sim.experiments.comparison.findings import Entry, Findings
 from sim.experiments.comparison.gravity import LESSER_HELP, OTHER_CRISIS, WAR, crisis_key
@@ -79,10 +80,13 @@ class Histories:
         return found
 
     def _is_trivia(self, entry: Data, outcome: Outcome) -> bool:
-        """Return whether a difference is only a count, a lesser seat, or a ruler whose absence follows from another."""
+        """Return whether a difference is only a count, a lesser seat, a recorded succession, or the change's own fall."""
         is_war = tuple(entry["key"][:2]) == (CRISIS, "aggression")
         is_succession = entry["category"] == GOVERNMENT and entry["key"][0] == EVENT
-        return (outcome.unit != SHARE and not is_war) or is_succession or self.findings.weight(entry) < LESSER_HELP
+        is_own_fall = entry["key"][0] == GOVERNMENT and entry["date"] == self.since and outcome.size >= NEARLY_ALWAYS
+        is_landless = entry["category"] == MEMBERSHIP and entry["key"][1] in self.findings.explained.get("landless", ())
+        is_lesser = is_succession or is_own_fall or is_landless or self.findings.weight(entry) < LESSER_HELP
+        return is_lesser or (outcome.unit != SHARE and not is_war)
 
     def complete(self, changed: Collection[Moment]) -> list[Moment]:
         """Return the change, the events that differ, and the gravest of those that stay."""
@@ -120,6 +124,15 @@ class Histories:
         if entry["category"] in (HELP, DEFEAT):
             clause, _, crisis = title.partition(": ")
             return f"{clause} {how} ({crisis})."
+        own = {tuple(one["key"][:3]) for one, _ in self.findings.chain() if one["is_change"]}
+        if entry["category"] == MEMBERSHIP and tuple(entry["key"][:3]) in own:  # without the change, it had no such seat
+            return translate(
+                "Later, {title} {how}.",
+                language,
+                context="answer",
+                title=in_sentence(title),
+                how=self.wording.in_runs(outcome.second),
+            )
         if entry["key"][0] in (MEMBERSHIP, GOVERNMENT, CRISIS):
             return f"{title} {how}."
         return translate("“{title}” happens {how}.", language, context="answer", title=title, how=how)

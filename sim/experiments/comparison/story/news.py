@@ -51,8 +51,7 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
         if one.state not in left
     ]
     for gravity, event in events:
-        is_own_fall = "fall" in event.about[1:] and event.day == histories.since and event.size >= NEARLY_ALWAYS
-        is_premise = is_own_fall or (event.name.startswith(HELP) and event.state in left)  # no alliance helps one that has left
+        is_premise = event.name.startswith(HELP) and event.state in left  # no alliance helps one that has left
         if not is_premise and not any(one.is_told_by(event) for one in asked):
             gravity *= nearness(event.state, *event.about)
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY)), event.sentence))

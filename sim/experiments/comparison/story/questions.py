@@ -1,6 +1,6 @@
 """A world's questions before and after a change: those that move, and those that do not."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 from sim.experiments.batch.answers.parts import Moment
@@ -26,11 +26,13 @@ class Question(NamedTuple):
     """Its share of all of the scenario's runs, of which the pairs may be only a part."""
     is_premise: bool
     """Whether the change itself decides it, so that it is no news."""
+    has_event: bool = False
+    """Whether the two histories show the same fact as changed, so that it must not be called unchanged."""
 
     @property
     def moves(self) -> bool:
         """Whether it needs a row of its own."""
-        return self.outcome.size >= (MOVED if self.outcome.is_clear else TOO_FAR_APART)
+        return self.has_event or self.outcome.size >= (MOVED if self.outcome.is_clear else TOO_FAR_APART)
 
     @property
     def is_news(self) -> bool:
@@ -42,8 +44,13 @@ class Question(NamedTuple):
         return not moment.shift and moment.about[0] in self.about and abs(moment.size - self.outcome.size) <= 2 * NOTABLE
 
 
-def compared_questions(findings: Findings, after: dict[str, Any], wording: Wording, since: str) -> list[Question]:
-    """Return the questions that move, or are still open on the day `since`, in the world's order. `after` is the summary."""
+def compared_questions(
+    findings: Findings, after: dict[str, Any], wording: Wording, since: str, events: Sequence[Moment]
+) -> list[Question]:
+    """Return the questions that move, or are still open on the day `since`, in the world's order.
+
+    `after` is the summary, and `events` are those that the two histories show as changed.
+    """
     own = [entry for entry, _ in findings.chain() if entry["is_change"]]
     premises = [{*entry["key"][1:3]} if entry["category"] == MEMBERSHIP else {entry["event"]} for entry in own]
     shares, found = {one["name"]: one["value"] for one in after.get("questions", ())}, []
@@ -53,5 +60,6 @@ def compared_questions(findings: Findings, after: dict[str, Any], wording: Wordi
         question = Question(
             outcome, about, entry["state"], shares.get(name, outcome.second), any(one <= about for one in premises)
         )
+        question = question._replace(has_event=any(map(question.is_told_by, events)))
         found += [question] * (question.moves or is_open(entry, since))
     return found

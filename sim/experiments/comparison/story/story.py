@@ -27,7 +27,8 @@ HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
 NUCLEAR_WAR = Message("Two nuclear powers fight {how}, but nuclear war is not modelled.", context="answer")
 NOT_REPLACED = Message(
-    "A recorded war that loses its cause is not replaced: another comes only if the change makes war likelier.", context="answer"
+    "A war that is gone is the recorded one. The model seldom invents a later attempt, so this does not show a lasting peace.",
+    context="answer",
 )
 AS_BEFORE, STILL_NEVER = translatable(("As before:", "Still in no run:"), context="answer")
 OFTEN = 0.1
@@ -53,7 +54,7 @@ class Story:
         since = self._day_of_change()
         self.histories = Histories(findings, after, wording, since)
         self.events = self.histories.changed()
-        self.questions = compared_questions(findings, after, wording, since)
+        self.questions = compared_questions(findings, after, wording, since, [one for _, one in self.events])
         self._news = ranked_news(self.histories, self.events, self.questions)
         self.has_news = bool(self._news)
         touched, self._limits = findings.explained.get("touched"), findings.explained.get("limits", [])
