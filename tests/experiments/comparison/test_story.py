@@ -99,6 +99,7 @@ def test_an_added_ceasefire_is_answered_by_whether_it_lasts(capsys):
     assert "Russia and Ukraine begin no further war until 2024" in answer.sentence and "Kursk" not in answer.sentence
     assert "Karabakh" not in answer.questions or not any("Karabakh" in one.title and one.size for one in answer.history)
     assert_share(answer.sentence, "until 2024", 1 - again / 16)
+    assert "does not show a lasting peace" in answer.limits[-1]
 
 
 def test_a_missing_mechanism_leads(capsys):

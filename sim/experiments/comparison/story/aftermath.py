@@ -1,17 +1,16 @@
-"""Whether what an author has added lasts: a ceasefire, a government or a seat. No difference shows that."""
+"""Whether what an author has added lasts: a ceasefire or a seat. No difference shows that."""
 
 from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 
 from sim.experiments.batch.measures import in_language
 from sim.experiments.comparison.chain import Pair
-from sim.experiments.comparison.milestones import CRISIS, EVENT, GOVERNMENT, MEMBERSHIP, SEAT_CHANGES, Key
+from sim.experiments.comparison.milestones import CRISIS, EVENT, MEMBERSHIP, SEAT_CHANGES, Key
 from sim.scenario.attack_obstacles import crises_of
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.base import EffectBody
 from sim.scenario.models.effects.crises import Ceasefire
-from sim.scenario.models.effects.diplomacy import Leader
 from sim.scenario.models.effects.seats import Join
 from sim.scenario.models.schema import Scenario
 
@@ -34,8 +33,6 @@ def _undone_by(scenario: Scenario, body: EffectBody) -> tuple[str, Sequence[str]
     """Return an effect's code and states, and the milestones that undo it. The code is empty for any other effect."""
     if isinstance(body, Ceasefire) and body.ends != "government_fallen":  # that is a conquest
         return "ceasefire", body.between, _wars_between(scenario, *body.between)
-    if isinstance(body, Leader):
-        return "government", [body.state], {(GOVERNMENT, body.state, "fall")}
     if isinstance(body, Join) and body.organisation == scenario.focus:
         exits: set[Key] = {(MEMBERSHIP, body.state, body.organisation, verb) for verb in SEAT_CHANGES.values() if verb != "joins"}
         return "seat", [body.state], exits

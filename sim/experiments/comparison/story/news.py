@@ -26,7 +26,6 @@ LATER_QUESTION = 0.95
 """The factor on a question's gravity for each one that its world lists before it."""
 LASTS = translatable({
     "ceasefire": "{first} and {second} begin no further war until {year} {how}.",
-    "government": "The new government of {first} escapes overthrow {how}.",
     "seat": "{first} stays an active member until {year} {how}.",
 }, context="answer")  # fmt: skip
 EXODUS, STILL, AS_BEFORE = translatable((
@@ -71,7 +70,7 @@ def _reaction(findings: Findings, wording: Wording) -> Iterator[News]:
 
 
 def what_lasts(findings: Findings, wording: Wording) -> Iterator[News]:
-    """Yield whether the change itself lasts. Where a government or a seat often does not, an event says so."""
+    """Yield whether the change itself lasts. Where a seat often does not, an event says so."""
     for one in findings.explained.get("aftermath", ())[:1]:
         names = [wording.text("states", state, name) for state, name in one["states"].items()]
         values = {"first": names[0], "second": names[-1], "year": one["year"], "how": wording.in_runs(one["share"])}

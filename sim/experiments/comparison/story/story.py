@@ -27,7 +27,7 @@ HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
 NUCLEAR_WAR = Message("Two nuclear powers fight {how}, but nuclear war is not modelled.", context="answer")
 NOT_REPLACED = Message(
-    "A war that is gone is the recorded one. The model seldom invents a later attempt, so this does not show a lasting peace.",
+    "The model seldom invents a war in place of a recorded one, so this does not show a lasting peace.",
     context="answer",
 )
 AS_BEFORE, STILL_NEVER = translatable(("As before:", "Still in no run:"), context="answer")
@@ -157,9 +157,10 @@ class Story:
         limits = [self._limit(one) for one in self._limits if one is not self._leading_limit]
         limits += filter(None, [self._nuclear_war(0.0)] * (not self._nuclear_war(OFTEN)))
         wars = self.after.get("variant", {}).get("wars", ())
-        limits += [translate(NOT_REPLACED, self.language)] * any(
-            one.kind == "gone" and one.about[0] in wars and one.name.startswith(EVENT) for one in self.moments()
-        )
+        gone = (one for one in self.moments() if one.kind == "gone" and one.name.startswith(EVENT))
+        has_ceasefire = any(one["code"] == "ceasefire" for one in self.findings.explained.get("aftermath", ()))
+        if (has_ceasefire and not self.is_declined) or any(one.about[0] in wars for one in gone):
+            limits.append(translate(NOT_REPLACED, self.language))
         return limits[:MOST_LIMITS]
 
     def _nuclear_war(self, least: float) -> str:
