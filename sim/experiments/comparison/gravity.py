@@ -32,7 +32,8 @@ def weight_of_milestone(entry: Data, crises: Data, focus: Collection[str] = ()) 
         weight = (WAR if crisis["kind"] == "aggression" else OTHER_CRISIS) * (0.5 + 0.5 * crisis["peak"])
         return weight * (ONLY_MOVED if category == MOVED else 1.0)
     if category == HELP:
-        return TROOPS if key[2] == "troops" else LESSER_HELP
+        is_relief = crises.get(key[4], {}).get("kind") in ("disaster", "trafficking")
+        return MEASURE if is_relief else TROOPS if key[2] == "troops" else LESSER_HELP
     if category == GOVERNMENT:
         return LEADER if key[0] == EVENT else SEAT if key[-1] == "fall" else ROUTINE
     if category == MEMBERSHIP and focus and key[2] not in focus:

@@ -64,13 +64,14 @@ def _when(day: str, is_dated: bool, needs_month: bool, language: str) -> str:
 
 
 def _above(title: str, flag: str, when: str, level: str) -> str:
-    share = f"<br>{text(level)}" if level and level != "100 %" else ""
+    share = "<br>" * bool(when) + text(level) if level and level != "100 %" else ""
     return f'<div class="above"><span>{_title(title)}</span><small>{flag}{text(when)}{share}</small><i class="dot"></i></div>'
 
 
 def _title(title: str) -> str:
     """Return a title that fits a column: its first clause if that is enough, and else its beginning."""
     first = title.partition("; ")[0]
+    first = first.partition(" (")[0] if len(first) > LONGEST_TITLE else first
     return text(short_title(first, LONGEST_TITLE))
 
 
@@ -84,7 +85,7 @@ def _column(moment: Moment, flag: str, when: str, arrow: str) -> str:
     if moment.was_title:
         above = _above(moment.was_title, flag, moment.was_day[:4], "")
     elif moment.kind in ("gone", "rarer", "likelier", "stays"):
-        above = _above(moment.title, flag, when, moment.before)
+        above = _above(moment.title, flag, when * moment.is_dated, moment.before)  # a median is only this world's
     is_linked = moment.was_title or moment.kind in ("gone", "rarer", "likelier", "stays")
     was = f'<small class="was">{text(moment.shift or f"{moment.before} → {moment.after}" * bool(moment.before))}</small>'
     return (

@@ -84,7 +84,7 @@ def test_the_premise_is_no_headline_and_decided_questions_are_left_out(capsys):
 )
 def test_a_change_that_nothing_reads_is_kept_apart_from_one_that_does_little(capsys, effect, is_read):
     printed, answer = answered(capsys, what_if("2019-05-02", effect), 16)
-    assert ("not a finding" in printed, "does read this change" in printed, "As before" in printed) == (
+    assert ("not a finding" in printed, "does read this change" in printed, "About as before" in printed) == (
         not is_read,
         is_read,
         is_read,

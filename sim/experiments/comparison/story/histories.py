@@ -91,7 +91,7 @@ class Histories:
     def complete(self, changed: Collection[Moment]) -> list[Moment]:
         """Return the change, the events that differ, and the gravest of those that stay."""
         room = MOST_COLUMNS - 1 - sum(1 + (one.kind in SHIFTS) for one in changed)
-        return [self.change(), *changed, *[*self._staying()][: min(room, 3)]]
+        return [self.change(), *changed, *[*self._staying(changed)][: min(room, 3)]]
 
     def _differing(self, entry: Data, outcome: Outcome, others: int) -> Moment:
         """Return an event that is rarer or likelier, and in which so many `others` do the same."""
@@ -166,9 +166,10 @@ class Histories:
             return self.findings.crises.get(key[1], {}).get("target", "")
         return key[2] if key[0] == CRISIS else key[1]
 
-    def _staying(self) -> Iterator[Moment]:
+    def _staying(self, changed: Collection[Moment]) -> Iterator[Moment]:
         """Yield the grave scripted crises that most runs still have, and on which nothing else differs."""
-        differing = {crisis_key(entry["key"])[1] for entry, one in self.findings.chain() if one.size >= NOTABLE}
+        differing = {crisis_key(entry["key"])[1] for entry, one in self.findings.chain() if one.size >= 2 * NOTABLE}
+        differing |= {one.about[0] for one in changed}
         asked = {name for one in self.after.get("questions", ()) for name in one["about"]}
         totals = [one for one in self.after.get("crisis_totals", ()) if one["event"] and one["date"] >= self.since]
         totals = [one for one in totals if one["event"] not in differing and 2 * one["runs"] > completed_runs(self.after)]

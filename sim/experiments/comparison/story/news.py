@@ -21,7 +21,7 @@ WORTH_A_HEADLINE = 1.0
 """The gravity of ten points of a war, or twenty of a seat. Any event that moves by `WIDELY` has at least this."""
 WIDELY = 0.25
 ELSEWHERE = 0.6
-"""The factor for an event in which none of the changed states takes part."""
+"""The factor for an event in which none of the changed states takes part. A change of the leading power concerns all."""
 LATER_QUESTION = 0.95
 """The factor on a question's gravity for each one that its world lists before it."""
 LASTS = translatable({
@@ -40,9 +40,10 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     findings, wording = histories.findings, histories.wording
     asked = [one for one in questions if one.is_news]
     left = {entry["key"][1] for entry, _ in findings.chain() if entry["is_change"] and entry["key"][-1] == "leaves"}
+    concerns_all = {*histories.states} <= {_leader(histories.after)}
 
     def nearness(*parties: str) -> float:
-        return 1.0 if not histories.states or not any(parties) or {*parties} & {*histories.states} else ELSEWHERE
+        return 1.0 if concerns_all or not any(parties) or {*parties} & {*histories.states} else ELSEWHERE
 
     news = [
         (WAR * LATER_QUESTION ** questions.index(one) * one.outcome.size * nearness(one.state), _about(one, wording))
@@ -56,6 +57,10 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY)), event.sentence))
     news += [*_reaction(findings, wording), *exodus(findings, wording)]
     return sorted(news, key=lambda item: -item[0])
+
+
+def _leader(summary: Mapping[str, Any]) -> str | None:
+    return summary.get("councils", {}).get(summary.get("focus"), {}).get("leader")
 
 
 def _about(question: Question, wording: Wording) -> str:
@@ -96,8 +101,7 @@ def what_stays(histories: Histories, questions: Sequence[Question]) -> tuple[str
     The first is the fate of an invented world, if that does not move. The second is the gravest recorded war that comes all the
     same, if the change is about a state that could alter it.
     """
-    after: Mapping[str, Any] = histories.after
-    wording, leader = histories.wording, after.get("councils", {}).get(after.get("focus"), {}).get("leader")
+    after, wording, leader = histories.after, histories.wording, _leader(histories.after)
     first, wars = next(iter(after.get("questions", ())), None), {*after.get("variant", {}).get("wars", ())}
     steady = [one for one in questions if not one.moves]
     if first is not None and not first["date"] and questions and questions[0] in steady:

@@ -30,7 +30,7 @@ NOT_REPLACED = Message(
     "The model seldom invents a war in place of a recorded one, so this does not show a lasting peace.",
     context="answer",
 )
-AS_BEFORE, STILL_NEVER = translatable(("As before:", "Still in no run:"), context="answer")
+AS_BEFORE, NEVER = translatable(("About as before:", "In no run:"), context="answer")
 OFTEN = 0.1
 MOST_REACTIONS, MOST_LIMITS = 4, 2
 
@@ -145,7 +145,7 @@ class Story:
             listed = ", ".join(in_sentence(one.outcome.title) for one in self.questions)
             return listed and translate("Left open: {listed}.", self.language, context="answer", listed=listed)
         steady = [(one.outcome.title, one.share) for one in self.questions if not one.moves]
-        return as_sentences(steady, translate(AS_BEFORE, self.language), translate(STILL_NEVER, self.language))
+        return as_sentences(steady, translate(AS_BEFORE, self.language), translate(NEVER, self.language))
 
     def reactions(self) -> Iterator[Reaction]:
         """Yield the usual reactions to what the change brings, the commonest first."""
