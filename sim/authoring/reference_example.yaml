@@ -34,7 +34,7 @@ states:
     front_towns:
       saltby: {name: Saltby, at: [38, 51.5], inhabitants: 40000, terrain: rolling, airfield: true}
     approaches:
-      sea: [{km: 2, via: [saltby, millford, capital]}]
+      SUD: [{km: 20, via: [saltby, millford, capital]}]
     flag: {bands: [white, light-blue, white]}
     government:
       regime: democracy
@@ -174,6 +174,8 @@ endings:
   whole: {title: The Pact holds}
 indicators:
   fuel: {label: Fuel, expression: stock(fuel), states: [SUD], warn_below: 1}
+questions:
+  lasts: {title: The Pact lasts, expression: in_force(PACT)}
 measures:
   belief: {title: Mean credibility, unit: index, expression: credibility(PACT), at: mean}
 expect:

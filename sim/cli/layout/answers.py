@@ -80,7 +80,9 @@ class _Layout:
         reactions = [one for one in answer.reactions if one.text not in answer.sentence]
         shown = changes[: max(rows, FEWEST_ROWS)]
         body += [*self._histories(events[:rows]), *(line for one in shown for line in self._change(one))]
-        body += [line for one in reactions[: (rows + 2) // 3] for line in self._reaction(one)]
+        body += [
+            line for one in reactions[: (rows + 2) // 3] if one.is_usual or rows > FEWEST_ROWS for line in self._reaction(one)
+        ]
         more = {"more change": len(events[rows:]) + len(changes) - len(shown), "more measure": len(answer.measures[measures:])}
         more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
         more["more warning"] = len(answer.warnings[MOST_WARNINGS:])
@@ -150,7 +152,10 @@ class _Layout:
             yield from [*self._text(text, 2, hanging=2), *self._text(end.dead, 1, "  ")] if is_toll_split else lines
 
     def _histories(self, events: Sequence[Moment]) -> Iterator[Line]:
-        """Yield some events in order of date, each with what becomes of it and its shares of runs."""
+        """Yield some events in order of date, each with what becomes of it and its shares of runs.
+
+        They are given gravest first, and only the graver half has room for its causes.
+        """
         room = self.width - SHARES
         if events:
             yield Line(set_cell_size("Year  (~ marks a median)", room) + " before  after")
@@ -159,7 +164,7 @@ class _Layout:
             lines = wrap(f"{'~' * (not one.is_dated) + one.day[:4]:<6}{one.kind:<9}{_safe(title)}", room, VERDICT)
             yield Line(f"{set_cell_size(lines[0], room)}{one.before:>7}{one.after * (not one.shift):>7}".rstrip())
             yield from (Line(short_title(" ".join([lines[1], *map(str.strip, lines[2:])]), self.width)) for _ in lines[1:2])
-            yield from self._text(one.cause, 2, " " * VERDICT)
+            yield from self._text(one.cause * (one in events[: (len(events) + 1) // 2]), 2, " " * VERDICT)
 
     def _reaction(self, reaction: Reaction) -> list[Line]:
         return self._text(f"{reaction.text} ({reaction.frequency}).", 2, hanging=2)

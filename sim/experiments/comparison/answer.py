@@ -73,10 +73,10 @@ class _Comparison:
         by_name = {one.name: one for _, one in findings.chain()}
         outcomes = [*findings.asked, *(by_name[one.name] for _, one in story.events)]
         totals = [] if story.is_declined else [one for one in findings.headlines() if self._is_total(one)]
-        is_english = self.language == ENGLISH
+        is_english, sentence = self.language == ENGLISH, self._sentence()
         return Answer(
             question=self._question(),
-            sentence=self._sentence(totals),
+            sentence=sentence,
             changed=self._changed(),
             facts=[*self._arrival(outcomes), *self._refusal_before(outcomes)] if is_english else [],
             changes=[*map(self._change, findings.asked), *story.rows(), *map(self._change, totals)],
@@ -86,8 +86,8 @@ class _Comparison:
             history=story.moments(),
             reactions=[*story.reactions()],
             questions=story.settled(),
-            limits=[*story.limits()],
-            ending="" if findings.asked or story.is_declined or self._is_history() else self._ending(),
+            limits=[*story.limits(sentence)],
+            ending="" if findings.asked or story.is_declined or self._is_history() else self._ending(sentence),
             language=self.language,
         )
 
@@ -158,14 +158,17 @@ class _Comparison:
         """Return whether the world is history with questions. Its endings then say less than those, and may hide one."""
         return bool(self.after.get("questions")) and is_historical(self.after)
 
-    def _ending(self) -> str:
-        """Return the likeliest ending with what it means, if it is clearly likelier or rarer than before, by ten points."""
+    def _ending(self, headline: str) -> str:
+        """Return the likeliest ending with what it means, if it is clearly likelier or rarer than before, by ten points.
+
+        It is not repeated if the headline has it.
+        """
         ending = max(self.findings.compared.get("endings", ()), key=lambda one: one["second"] or 0.0, default=None)
         if ending is None or not ending["second"] or not Outcome.of("", SHARE, ending).is_clear or abs(ending["value"]) < 0.1:
             return ""
         (title, meaning), before, after = self.wording.ending(ending), percentage(ending["first"]), percentage(ending["second"])
         text = translate(LIKELIEST, self.language, title=title, before=before, after=after)
-        return f"{text}. {meaning}".rstrip()
+        return "" if title in headline else f"{text}. {meaning}".rstrip()
 
     def _refusal_before(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         """If the first outcome is the grant of troops in a crisis, yield who stood in its way, and who came all the same."""
@@ -181,7 +184,7 @@ class _Comparison:
         is_new = event and all(one["event"] != event for one in self.before.get("crisis_totals", ()))
         return batch_answer(self.after).sentence if is_new and not self.findings.asked else ""
 
-    def _sentence(self, totals: Sequence[Outcome]) -> str:
+    def _sentence(self) -> str:
         if self.after and is_void(self.after):
             return VOID
         if asked := self.findings.asked:

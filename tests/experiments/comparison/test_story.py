@@ -96,7 +96,7 @@ def test_an_added_ceasefire_is_answered_by_whether_it_lasts(capsys):
     _, answer = answered(capsys, what_if("2022-04-15", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "settled"}}), 16)
     wars = pl.read_parquet(OUT / "crises.parquet").filter(pl.col("date") > pl.date(2022, 4, 15), kind="aggression")
     again = wars.filter(pl.col("target").is_in(["RUS", "UKR"]), pl.col("aggressor").is_in(["RUS", "UKR"]))["seed"].n_unique()
-    assert "Russia and Ukraine begin no further war until 2024" in answer.sentence and "Kursk" not in answer.sentence
+    assert answer.sentence.startswith("Russia and Ukraine begin no further war until 2024")
     assert "Karabakh" not in answer.questions or not any("Karabakh" in one.title and one.size for one in answer.history)
     assert_share(answer.sentence, "until 2024", 1 - again / 16)
     assert "does not show a lasting peace" in answer.limits[-1]

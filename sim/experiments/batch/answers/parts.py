@@ -144,11 +144,12 @@ class Moment(NamedTuple):
 
 
 class Reaction(NamedTuple):
-    """What a state does about a change and why, with its share of runs in words."""
+    """What a state does about a change and why, with its share of runs in words, and whether that is most of them."""
 
     state: str
     text: str
     frequency: str
+    is_usual: bool
 
 
 class Example(NamedTuple):

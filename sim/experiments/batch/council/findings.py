@@ -123,11 +123,16 @@ def council_text(summary: Data) -> str:
     return " ".join(filter(None, (summary["charter"].get("voting"), defence_text(summary), nuclear_text(summary))))
 
 
-def ending_text(summary: Data, with_ending: bool = True) -> str:
-    """Return the members on the last day, the one that most often has turned away, and the likeliest ending."""
+def members_text(summary: Data) -> str:
+    """Return a clause with the number of members on the last day."""
     members = next(entry["value"] for entry in summary["statistics"] if entry["name"] == "members_end")
     count = f"{members:.1f}".removesuffix(".0")
-    text = f"The alliance ends with {count} {'member' if count == '1' else 'members'} on average"
+    return f"The alliance ends with {count} {'member' if count == '1' else 'members'} on average"
+
+
+def ending_text(summary: Data, with_ending: bool = True) -> str:
+    """Return the members on the last day, the one that most often has turned away, and the likeliest ending."""
+    text = members_text(summary)
     for entry in summary.get("estranged", ())[:1]:
         if entry["value"] >= OFTEN:
             state = with_article(summary["names"]["states"][entry["state"]])

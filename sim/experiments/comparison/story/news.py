@@ -6,8 +6,9 @@ from typing import Any
 from sim.experiments.batch.answers.parts import Moment
 from sim.experiments.batch.answers.questions import in_sentence
 from sim.experiments.comparison.findings import Findings
-from sim.experiments.comparison.gravity import LAND, LEADER, LESSER_HELP, SEAT, WAR
+from sim.experiments.comparison.gravity import ENDING, LAND, LEADER, LESSER_HELP, SEAT, WAR
 from sim.experiments.comparison.milestones import HELP
+from sim.experiments.comparison.outcomes import SHARE, Outcome
 from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
 from sim.experiments.comparison.story.questions import Question
 from sim.experiments.comparison.story.wording import Wording
@@ -40,6 +41,7 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     findings, wording = histories.findings, histories.wording
     asked = [one for one in questions if one.is_news]
     left = {entry["key"][1] for entry, _ in findings.chain() if entry["is_change"] and entry["key"][-1] == "leaves"}
+    minor = findings.explained.get("minor", ())
     concerns_all = {*histories.states} <= {_leader(histories.after)}
 
     def nearness(*parties: str) -> float:
@@ -54,8 +56,8 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
         is_premise = event.name.startswith(HELP) and event.state in left  # no alliance helps one that has left
         if not is_premise and not any(one.is_told_by(event) for one in asked):
             gravity *= nearness(event.state, *event.about)
-            news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY)), event.sentence))
-    news += [*_reaction(findings, wording), *exodus(findings, wording)]
+            news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY and event.about[0] not in minor)), event.sentence))
+    news += [*_reaction(findings, wording), *exodus(findings, wording), *([] if questions else _ending(findings, wording))]
     return sorted(news, key=lambda item: -item[0])
 
 
@@ -72,6 +74,15 @@ def _reaction(findings: Findings, wording: Wording) -> Iterator[News]:
     for one in findings.explained.get("reactions", ())[:1]:
         weight = SEAT if one["kind"] == kinds.EVENT_KINDS[kinds.E_ALARMED] else LESSER_HELP
         yield weight * one["share"], f"{sentence_case(wording.reaction(one))} ({wording.in_runs(one['share'])})."
+
+
+def _ending(findings: Findings, wording: Wording) -> Iterator[News]:
+    """Yield the ending that gains most, which in a world without questions may be all that differs."""
+    for entry in sorted(findings.compared.get("endings", ()), key=lambda one: -(one["value"] or 0.0))[:1]:
+        if (entry["value"] or 0.0) >= WIDELY and Outcome.of("", SHARE, entry).is_clear:
+            (title, meaning), how = wording.ending(entry), wording.instead(entry["first"], entry["second"])
+            sentence = translate("The ending “{title}” comes {how}.", wording.language, context="answer", title=title, how=how)
+            yield max(WORTH_A_HEADLINE, ENDING * entry["value"]), f"{sentence} {meaning}".rstrip()
 
 
 def what_lasts(findings: Findings, wording: Wording) -> Iterator[News]:

@@ -8,7 +8,7 @@ from sim.experiments.batch.answers.parts import Change, Moment, Reaction, Side
 from sim.experiments.batch.answers.questions import as_sentences, in_sentence
 from sim.experiments.comparison.findings import Findings
 from sim.experiments.comparison.milestones import EVENT
-from sim.experiments.comparison.outcomes import Outcome
+from sim.experiments.comparison.outcomes import NOTABLE, Outcome
 from sim.experiments.comparison.story.histories import Histories
 from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR, OF_A_RULER
 from sim.experiments.comparison.story.news import WORTH_A_HEADLINE, exodus, ranked_news, what_lasts, what_stays
@@ -21,8 +21,7 @@ from sim.utils.language.translation import ENGLISH, format_number, translate
 
 Data = Mapping[str, Any]
 UNREAD = 0.1
-"""The share of pairs with any other crisis, vote or force below which nothing depends on a change. Shares between a twentieth
-and a half are rare: a change that a rule reads usually alters a vote or a fight in nearly every pair."""
+"""The share of pairs with any other crisis, vote or force below which nothing depends on a change."""
 HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
 NUCLEAR_WAR = Message("Two nuclear powers fight {how}, but nuclear war is not modelled.", context="answer")
@@ -58,7 +57,12 @@ class Story:
         self._news = ranked_news(self.histories, self.events, self.questions)
         self.has_news = bool(self._news)
         touched, self._limits = findings.explained.get("touched"), findings.explained.get("limits", [])
-        self.is_unread = not self.has_news and touched is not None and touched < UNREAD and bool(findings.explained["changes"])
+        is_measured = any(
+            (one.is_measure or one.name.startswith("ending_")) and one.is_clear and one.size >= NOTABLE
+            for one in findings.outcomes
+        )
+        is_idle = touched is not None and touched < UNREAD and not (self.has_news or is_measured)
+        self.is_unread = is_idle and bool(findings.explained["changes"]) and not any(one.is_clear for one in findings.asked)
         is_quiet = not self._news or self._news[0][0] < WORTH_A_HEADLINE
         leading = [one for one in self._limits if one["code"] == NUCLEAR or (is_quiet and one["code"] in OF_A_RULER)]
         leading = leading or ([] if self._news or self.is_unread else self._limits)
@@ -150,12 +154,13 @@ class Story:
     def reactions(self) -> Iterator[Reaction]:
         """Yield the usual reactions to what the change brings, the commonest first."""
         for one in () if self.is_declined else self.findings.explained.get("reactions", ())[:MOST_REACTIONS]:
-            yield Reaction(one["who"][0], sentence_case(self.wording.reaction(one)), self.wording.in_runs(one["share"]))
+            text, share = sentence_case(self.wording.reaction(one)), one["share"]
+            yield Reaction(one["who"][0], text, self.wording.in_runs(share), share > 0.5)
 
-    def limits(self) -> list[str]:
+    def limits(self, headline: str) -> list[str]:
         """Return the limits of the model that bear on this change, apart from one that is in the headline."""
         limits = [self._limit(one) for one in self._limits if one is not self._leading_limit]
-        limits += filter(None, [self._nuclear_war(0.0)] * (not self._nuclear_war(OFTEN)))
+        limits += filter(None, [self._nuclear_war(0.0)] * (self._nuclear_war(0.0) not in headline))
         wars = self.after.get("variant", {}).get("wars", ())
         gone = (one for one in self.moments() if one.kind == "gone" and one.name.startswith(EVENT))
         has_ceasefire = any(one["code"] == "ceasefire" for one in self.findings.explained.get("aftermath", ()))
@@ -164,11 +169,15 @@ class Story:
         return limits[:MOST_LIMITS]
 
     def _nuclear_war(self, least: float) -> str:
-        """Return how often nuclear powers fight, if that is in more than some share of the runs of a story."""
+        """Return how often nuclear powers fight, if that is in more than some share of the runs."""
         share = self.after.get("runs_with", {}).get("nuclear_powers_fight", 0) / max(
             1, self.after.get("counts", {}).get("runs", 0)
         )
-        return translate(NUCLEAR_WAR, self.language, how=self.wording.in_runs(share)) if share > least and self.moments() else ""
+        return (
+            translate(NUCLEAR_WAR, self.language, how=self.wording.in_runs(share))
+            if share > least and not self.is_declined
+            else ""
+        )
 
     def _limit(self, limit: Data) -> str:
         name = self.wording.text("organisations" if limit["code"] == "alliance" else "states", limit["id"], limit["name"])
