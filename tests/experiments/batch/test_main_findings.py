@@ -125,7 +125,11 @@ def test_a_variants_own_crises_and_measures_always_appear(tmp_path):
     (tmp_path / "mine.yaml").write_text(VARIANT, encoding="utf-8")
     printed = screen_of(tmp_path, tmp_path / "mine.yaml")
     assert_one_screen(printed)
-    for text in ("A small flood, 2000", "Warning: “A phantom” happens in no run: ", "Border kept: 100 % of runs.\nSize: 3.00 states on average."):
+    for text in (
+        "A small flood, 2000",
+        "Warning: “A phantom” happens in no run: ",
+        "Border kept: 100 % of runs.\nSize: 3.00 states on average.",
+    ):
         assert text in printed
     assert read_summary(tmp_path / "out")["own"] == {"events": ["flood", "never"], "measures": ["kept", "size"]}
 
@@ -150,7 +154,10 @@ def test_an_override_makes_a_crisis_ones_own(tmp_path):
     assert read_summary(tmp_path / "out")["own"] == {"events": ["examination"]}
 
 
-@pytest.mark.parametrize(("scenario", "texts"), [("siberia", ["KSOR is", "Rebels of Nicoya"]), ("preserved-ussr", ["The Union ends in", "Civil war in Tajikistan"])])
+@pytest.mark.parametrize(
+    ("scenario", "texts"),
+    [("siberia", ["KSOR is", "Rebels of Nicoya"]), ("preserved-ussr", ["The Union ends in", "Civil war in Tajikistan"])],
+)
 def test_an_invented_world_has_a_source(tmp_path, scenario, texts):
     printed = screen_of(tmp_path, scenario, "--runs", RUNS)
     assert_one_screen(printed)
