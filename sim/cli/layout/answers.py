@@ -76,7 +76,7 @@ class _Layout:
         body = [*self._members(rows), *self._ends()]
         body += [line for one in sorted(answer.crises[:rows], key=lambda one: one.day) for line in self._crisis(one)]
         events = _events(answer)
-        changes = [one for one in answer.changes if {*one.told_by}.isdisjoint(event.name for event in events[:rows])]
+        changes = [one for one in answer.changes if {*one.same_events}.isdisjoint(event.name for event in events[:rows])]
         reactions = [one for one in answer.reactions if one.text not in answer.sentence]
         shown = changes[: max(rows, FEWEST_ROWS)]
         body += [*self._histories(events[:rows]), *(line for one in shown for line in self._change(one))]

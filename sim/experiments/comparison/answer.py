@@ -226,7 +226,7 @@ class _Comparison:
 
     def _closing(self, outcomes: Sequence[Outcome]) -> Iterator[str]:
         findings, names = self.findings, {one.name for one in outcomes}
-        yield from () if findings.asked or self.story.is_declined or self.story.tells_members else self._members()
+        yield from () if findings.asked or self.story.is_declined or self.story.has_members_in_headline else self._members()
         if self.language != ENGLISH:  # the rest is about the English tables below
             return
         assumed = [one["parameters"][0] for one in self.explained.get("assumptions", ()) if one["name"] in names]

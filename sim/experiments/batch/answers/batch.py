@@ -122,13 +122,13 @@ def _about_several_crises(answer: Answer, own: Sequence[CrisisWords]) -> Answer:
 
 
 def _about_world(answer: Answer, summary: Data, crises: Sequence[CrisisWords]) -> Answer:
-    is_told = answer.questions and findings.is_historical(summary)  # history's questions say more than its endings
+    is_covered = answer.questions and findings.is_historical(summary)  # history's questions say more than its endings
     examples = ([example for example in one.examples() if example.is_grave] for one in crises)
     return answer._replace(
         figures=[*_council_figures(summary)],
         figures_text=findings.defence_text(summary),
         crises=[one.row() for one in crises],
-        closing=[f"{findings.members_text(summary)}." if is_told else findings.ending_text(summary), *answer.closing],
+        closing=[f"{findings.members_text(summary)}." if is_covered else findings.ending_text(summary), *answer.closing],
         examples=max(examples, key=len, default=[]),
     )
 

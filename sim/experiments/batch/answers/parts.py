@@ -99,7 +99,7 @@ class Change(NamedTuple):
     after: Side
     difference: str
     cause: str
-    told_by: tuple[str, ...] = ()
+    same_events: tuple[str, ...] = ()
     """The names of the events of the two histories that say the same."""
 
 

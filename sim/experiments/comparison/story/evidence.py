@@ -64,7 +64,7 @@ def _reactions(names: Names, rows: np.ndarray) -> Iterator[tuple[Reaction, int]]
 
 
 def evidence(pairs: Sequence[Pair], readers: Sequence[MilestoneReader], changed: Collection[str], chain: Sequence[Data]) -> Data:
-    """Return the further keys of a scenario's explanation from which its story is told.
+    """Return the further keys of a scenario's explanation from which its answer is built.
 
     Args:
         pairs: What `read_pair` returns; there may be none.

@@ -61,22 +61,22 @@ class Histories:
         """Return the events that differ, each with its gravity, the gravest first. The change itself is none of them."""
         ranked = [item for item in self.findings.ranked_events() if item[0] >= LEAST_GRAVITY and not self._is_trivia(*item[1:])]
         found: list[tuple[float, Moment]] = []
-        told: set[tuple[str, ...]] = set()
+        covered: set[tuple[str, ...]] = set()
         for gravity, entry, outcome in ranked:
             is_moved, moved = entry["category"] == MOVED, sum(bool(one.shift) for _, one in found)
             subject = crisis_key(entry["key"]) if is_moved else tuple(entry["key"])  # a rarer and later war has one column
-            if subject in told or len(found) + moved + is_moved >= MOST_CHANGED:
+            if subject in covered or len(found) + moved + is_moved >= MOST_CHANGED:
                 continue
             if not is_moved:
                 alike = [tuple(other["key"]) for _, other, one in ranked if _is_alike((entry, outcome), (other, one))]
                 others = alike if len(alike) >= CROWD else [subject]
                 found.append((gravity, self._differing(entry, outcome, len(others) - 1)))
-                told.update(others)
+                covered.update(others)
                 if subject[:2] == (CRISIS, "aggression"):  # the clashes of two states are no news beside their war
-                    told.add((CRISIS, "border_clash", *sorted(subject[2:])))
+                    covered.add((CRISIS, "border_clash", *sorted(subject[2:])))
             elif outcome.value >= ALIKE and moved < MOST_MOVED:
                 found.append((gravity, self._moved(entry, outcome)))
-                told.add(subject)
+                covered.add(subject)
         return found
 
     def _is_trivia(self, entry: Data, outcome: Outcome) -> bool:

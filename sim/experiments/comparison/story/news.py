@@ -54,7 +54,7 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     ]
     for gravity, event in events:
         is_premise = event.name.startswith(HELP) and event.state in left  # no alliance helps one that has left
-        if not is_premise and not any(one.is_told_by(event) for one in asked):
+        if not is_premise and not any(one.is_same_fact_as(event) for one in asked):
             gravity *= nearness(event.state, *event.about)
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY and event.about[0] not in minor)), event.sentence))
     news += [*_reaction(findings, wording), *exodus(findings, wording), *([] if questions else _ending(findings, wording))]

@@ -39,7 +39,7 @@ class Question(NamedTuple):
         """Whether it may be a headline."""
         return self.moves and self.outcome.is_clear and not self.is_premise
 
-    def is_told_by(self, moment: Moment) -> bool:
+    def is_same_fact_as(self, moment: Moment) -> bool:
         """Return whether an event is the same fact: it has the question's subject, and differs about as much."""
         return not moment.shift and moment.about[0] in self.about and abs(moment.size - self.outcome.size) <= 2 * NOTABLE
 
@@ -60,6 +60,6 @@ def compared_questions(
         question = Question(
             outcome, about, entry["state"], shares.get(name, outcome.second), any(one <= about for one in premises)
         )
-        question = question._replace(has_event=any(map(question.is_told_by, events)))
+        question = question._replace(has_event=any(map(question.is_same_fact_as, events)))
         found += [question] * (question.moves or is_open(entry, since))
     return found

@@ -1,4 +1,4 @@
-"""Tell what a change brings about: a headline, two histories, the world's questions, the reactions and the limits."""
+"""Report what a change brings about: a headline, two histories, the world's questions, the reactions and the limits."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -77,7 +77,7 @@ class Story:
         return max(first, min(days, default=self.after.get("variant", {}).get("since", first)))
 
     @property
-    def tells_members(self) -> bool:
+    def has_members_in_headline(self) -> bool:
         """Whether the headline has the number of members."""
         return any(text in self.headline() for _, text in exodus(self.findings, self.wording))
 
@@ -138,10 +138,12 @@ class Story:
                 difference = translate(
                     "{size} points ({low} to {high})", self.language, context="answer", size=size, low=low, high=high
                 )
-            told_by = tuple(
-                event.name for _, event in self.events if one.is_told_by(event) or (event.shift and event.about[0] in one.about)
+            same_events = tuple(
+                event.name
+                for _, event in self.events
+                if one.is_same_fact_as(event) or (event.shift and event.about[0] in one.about)
             )
-            yield Change(one.outcome.title, one.state, before, after, difference, doubt, told_by)
+            yield Change(one.outcome.title, one.state, before, after, difference, doubt, same_events)
 
     def settled(self) -> str:
         """Return the questions that do not move as one sentence, or "" if there are none."""
