@@ -156,6 +156,8 @@ def test_an_event_finds_the_vote_on_its_motion_or_why_there_was_none(tmp_path, c
     path.write_text(MOTIONS, encoding="utf-8")
     assert main(["explain", str(path), "reform", "--quiet"]) == 0
     assert "PACT" in (found := capsys.readouterr().out) and "adopted, 2 to" in found
+    assert main(["explain", str(path), found.split()[-1].rstrip("."), "--quiet"]) == 0  # the ruling that its last line names
+    assert "Alfa: yes" in capsys.readouterr().out
     assert main(["explain", str(path), "too-late", "--quiet"]) == 0
     assert "CLUB did not take up the motion of ALF: PACT hears riot" in capsys.readouterr().out
     assert main(["run", str(path)]) == 0

@@ -30,7 +30,11 @@ def compared(capsys, *arguments):
     comparison, explanation = (json.loads((OUT / f"{name}.json").read_bytes()) for name in ("comparison", "consequences"))
     summaries = summaries_of(OUT, comparison)
     [answer] = comparison_answers(comparison, explanation, summaries)
-    assert answer.sentence in printed and all(one.cause in printed for one in answer.history[1:2])
+    assert answer.sentence in printed
+    # The screen gives causes only for the graver half of its events, so only the gravest is sure to have one.
+    assert all(one.cause in printed and f"{one.before} {one.after}".strip() in printed for one in answer.history[1:2])
+    for text in (one.difference for one in answer.changes):
+        assert text in page_text(OUT) and for_markdown(text) in (OUT / "comparison.md").read_text("utf-8")
     events = (text for one in answer.history[1:] for text in (one.sentence, one.cause))
     for text in (answer.sentence, *events, *(one.title for one in answer.changes)):
         assert text in page_text(OUT) and for_markdown(text) in (OUT / "comparison.md").read_text("utf-8")
