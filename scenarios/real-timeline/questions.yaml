@@ -8,3 +8,4 @@ questions:
   karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "outcome(karabakh_2023) == 'territory_lost'"}
   january: {title: "The CSTO grants Kazakhstan troops", expression: "granted(kazakhstan_2022, CSTO) >= 'peacekeepers'"}
   armenia: {title: "Armenia stays an active ally", expression: "status(ARM, CSTO) == 'member'"}
+  alliance: {title: "The CSTO lasts", expression: "in_force(CSTO) and count(members(CSTO), status(it, CSTO) == 'member') >= 3"}

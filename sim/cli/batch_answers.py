@@ -29,7 +29,7 @@ def print_batch(folder: Path, summary: Data, page: Path | None, source: str = ""
     comparison = []
     if answer.parent and source and card:
         parts = [
-            "For the causes:" if answer.history or answer.changes else "For what it causes:",
+            "In depth:" if answer.history or answer.changes else "For what it causes:",
             compare_command(answer.parent, source, card),
         ]
         comparison = parts if columns(" ".join(parts)) > WIDTH else [" ".join(parts)]  # a command is never broken

@@ -16,7 +16,7 @@ BAR, LONGEST_NAME = 10, 22
 INDENT = " " * len("2010  ")
 FEWEST_ROWS = 3
 """The crises, members or changes that are shown before all of an author's measures are."""
-MOST_WARNINGS = 2
+MOST_WARNINGS, MOST_CAUSES = 2, 2
 VERDICT, SHARES = len("~2010 likelier "), len(" before  after")
 AS_ASCII = str.maketrans("█░“”", '#.""')
 
@@ -40,7 +40,8 @@ def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> li
     cuts += [(fewest, most, False) for most in range(measures, min(measures, 1) - 1, -1)]
     cuts += [(most, min(measures, 1), False) for most in range(fewest - 1, -1, -1)]
     brief = answer._replace(ending="")  # it gives way before the few gravest events do
-    layouts = [(answer, cut) for cut in cuts if cut[0] > fewest or cut[0] == rows] + [(brief, cut) for cut in cuts]
+    sizes = [(answer, cut) for cut in cuts if cut[0] > fewest or cut[0] == rows] + [(brief, cut) for cut in cuts]
+    layouts = [(one, (*cut, causes)) for one, cut in sizes for causes in range(MOST_CAUSES, 0, -1)]
     shown, cut = next((one for one in layouts if len(_Layout(one[0], WIDTH).lines(*one[1])) <= height), layouts[-1])
     return _Layout(shown, min(width, WIDTH)).lines(*cut)
 
@@ -69,17 +70,18 @@ class _Layout:
     def __init__(self, answer: Answer, width: int) -> None:
         self.answer, self.width = answer, width
 
-    def lines(self, rows: int, measures: int, has_gaps: bool) -> list[Line]:
-        """Return the screen with so many rows and measures."""
+    def lines(self, rows: int, measures: int, has_gaps: bool, causes: int) -> list[Line]:
+        """Return the screen with so many rows, measures and causes of events."""
         answer, gap = self.answer, [Line()] * has_gaps
         steps = [f"{one.step:<8}{_bar(one.share)} {one.number:>6}  {one.caption}" for one in answer.figures if one.step]
         body = [*self._members(rows), *self._ends()]
         body += [line for one in sorted(answer.crises[:rows], key=lambda one: one.day) for line in self._crisis(one)]
         events = _events(answer)
         changes = [one for one in answer.changes if {*one.same_events}.isdisjoint(event.name for event in events[:rows])]
+        changes = [one for one in changes if not answer.history or f"{one.title} in " not in answer.sentence]
         reactions = [one for one in answer.reactions if one.text not in answer.sentence]
         shown = changes[: max(rows, FEWEST_ROWS)]
-        body += [*self._histories(events[:rows]), *(line for one in shown for line in self._change(one))]
+        body += [*self._histories(events[:rows], causes), *(line for one in shown for line in self._change(one))]
         body += [
             line for one in reactions[: (rows + 2) // 3] if one.is_usual or rows > FEWEST_ROWS for line in self._reaction(one)
         ]
@@ -99,7 +101,7 @@ class _Layout:
             *self._text(" ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts))), prose),
             *([*gap, *body] if body else []),
             *gap,
-            *self._text(answer.questions, 3),
+            *self._text(answer.questions, 4),
             *(line for text in answer.measures[:measures] for line in self._text(text, 2, hanging=2)),
             *self._text(
                 " ".join([*([f"The page has {rest}."] if rest else []), *filter(None, [answer.ending]), *answer.closing]), 5
@@ -151,12 +153,13 @@ class _Layout:
             is_toll_split = end.dead not in lines[-1].text
             yield from [*self._text(text, 2, hanging=2), *self._text(end.dead, 1, "  ")] if is_toll_split else lines
 
-    def _histories(self, events: Sequence[Moment]) -> Iterator[Line]:
+    def _histories(self, events: Sequence[Moment], causes: int) -> Iterator[Line]:
         """Yield some events in order of date, each with what becomes of it and its shares of runs.
 
-        They are given gravest first, and only the graver half has room for its causes.
+        They are given gravest first, and there is room for so many different `causes`.
         """
-        room = self.width - SHARES
+        room, by_cause = self.width - SHARES, {one.cause: one for one in reversed(events) if one.cause}
+        explained = [one for one in events if one in by_cause.values()][:causes]
         if events:
             yield Line(set_cell_size("Year  (~ marks a median)", room) + " before  after")
         for one in sorted(events, key=lambda one: one.day):
@@ -164,7 +167,7 @@ class _Layout:
             lines = wrap(f"{'~' * (not one.is_dated) + one.day[:4]:<6}{one.kind:<9}{_safe(title)}", room, VERDICT)
             yield Line(f"{set_cell_size(lines[0], room)}{one.before:>7}{one.after * (not one.shift):>7}".rstrip())
             yield from (Line(short_title(" ".join([lines[1], *map(str.strip, lines[2:])]), self.width)) for _ in lines[1:2])
-            yield from self._text(one.cause * (one in events[: (len(events) + 1) // 2]), 2, " " * VERDICT)
+            yield from self._text(one.cause * (one in explained), 2, " " * VERDICT)
 
     def _reaction(self, reaction: Reaction) -> list[Line]:
         return self._text(f"{reaction.text} ({reaction.frequency}).", 2, hanging=2)

@@ -1,6 +1,6 @@
 """What a variant changes, from a few pairs of runs with its parent: the short comparison that the command `batch` stores."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -12,12 +12,16 @@ from sim.experiments.batch.measures import scenario_questions
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.request import FORMAT
 from sim.experiments.batch.serialisation import as_data
-from sim.experiments.comparison.chain import Pair, consequences
-from sim.experiments.comparison.changes import changed_events, scenario_changes
+from sim.experiments.comparison.chain import Pair, consequences, tallies
+from sim.experiments.comparison.changes import scenario_changes
 from sim.experiments.comparison.differences import DerivedOutcomes, RunTable, compare_runs
-from sim.experiments.comparison.findings import labels_of
+from sim.experiments.comparison.findings import Findings, chain_name, labels_of
+from sim.experiments.comparison.influences import TheChange
 from sim.experiments.comparison.milestones import MOVED, OTHER, MilestoneReader
 from sim.experiments.comparison.story.evidence import evidence, read_pair
+from sim.experiments.comparison.story.story import Story
+from sim.experiments.comparison.story.wording import Wording
+from sim.experiments.comparison.tracing import Question, about_milestone, trace
 from sim.experiments.sweep.worker import PointSimulator
 from sim.scenario.build import Start
 from sim.scenario.models.series import number
@@ -26,10 +30,12 @@ Data = dict[str, Any]
 PARENT, VARIANT = "parent", "variant"
 AT_A_TIME = 50
 """The parent's runs whose raw results are in memory together."""
+TRACED = 3
+"""The pairs in which the cause of an event is sought. Each costs as much as dozens of runs."""
 
 
 def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Data, pairs: int) -> Data:
-    """Compare the first runs of a finished batch with the same seeds of its parent. No cause is traced.
+    """Compare the first runs of a finished batch with the same seeds of its parent.
 
     Args:
         parent: The parent, over the variant's period.
@@ -63,13 +69,14 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
     )
     other = compare_runs(*tables, DerivedOutcomes((), {}))
     explained = {"summary": "", "is_complete": True, "changes": as_data(scenario_changes(parent.scenario, variant.scenario))}
-    explained |= _chain(parent, variant, after["seed"].to_list())
+    change = _change(parent, variant)
+    read = [*_pairs(change, after["seed"].to_list())]
+    explained |= _chain(change, read)
     labels = labels_of({PARENT: described, VARIANT: summary})
     labels["crises"] = _written_crises(parent) | labels["crises"]
-    return {
-        "comparison": {"format": FORMAT, "first": PARENT, "others": [other]},
-        "explanation": {**labels, "others": {VARIANT: explained}},
-    }
+    comparison, explanation = {"format": FORMAT, "first": PARENT, "others": [other]}, {**labels, "others": {VARIANT: explained}}
+    explained["causes"] = _causes(Findings(comparison, explanation, other), summary, change, read)
+    return {"comparison": comparison, "explanation": explanation}
 
 
 def _written_crises(parent: Start) -> Data:
@@ -78,8 +85,14 @@ def _written_crises(parent: Start) -> Data:
     return {name: {"kind": one.kind, "target": one.target, "peak": number(one.intensity)} for name, one in crises}
 
 
-def _pairs(readers: Sequence[MilestoneReader], changed: Collection[str], seeds: list[int]) -> Iterator[Pair]:
+def _change(parent: Start, variant: Start) -> TheChange:
+    shared = shared_titles([parent, variant])
+    return TheChange([MilestoneReader(start, shared) for start in (parent, variant)], [])
+
+
+def _pairs(change: TheChange, seeds: list[int]) -> Iterator[Pair]:
     """Yield the pairs without a failed run, with only what a chain counts and without what only its paths need."""
+    readers, changed = change.readers, change.events
     for seed in seeds:
         first, second = (reader.chronicle(seed) for reader in readers)
         if first is not None and second is not None:
@@ -88,11 +101,24 @@ def _pairs(readers: Sequence[MilestoneReader], changed: Collection[str], seeds: 
             yield pair._replace(first=before, second=after)
 
 
-def _chain(parent: Start, variant: Start, seeds: list[int]) -> Data:
+def _chain(change: TheChange, pairs: Sequence[Pair]) -> Data:
     """Return the milestones that clearly differ. Tables have no governments, so both sides' chronicles are read."""
-    shared, changed = shared_titles([parent, variant]), changed_events(parent.scenario, variant.scenario)
-    readers = [MilestoneReader(start, shared) for start in (parent, variant)]
-    pairs = [*_pairs(readers, changed, seeds)]
+    readers, changed = change.readers, change.events
     chain, examined = consequences(pairs)
     entries = [as_data(one) | {"is_change": one.event in changed and one.category != MOVED} for one in chain]
     return {"pairs": len(pairs), "examined": examined, "chain": entries, **evidence(pairs, readers, changed, entries)}
+
+
+def _causes(findings: Findings, summary: Data, change: TheChange, pairs: Sequence[Pair]) -> dict[str, str]:
+    """Return the nearest cause of each event of the story, if most of a few pairs that have the event show a path to it."""
+    shown = {one.name for _, one in Story(findings, summary, Wording()).events}
+    signs = {one.name: np.sign(one.value) for _, one in findings.chain() if one.name in shown}
+    tallied = [(one, signs[name]) for one in tallies(pairs) if (name := chain_name(one.key)) in signs]
+    differs = [np.sign(one.counts[1] - one.counts[0]) == sign for one, sign in tallied]
+    order = np.argsort(-np.sum(differs, axis=0), kind="stable")  # a pair that has many of the events is simulated only once
+    questions = {
+        chain_name(one.key): Question(one.seeds[order][has[order]][:TRACED].tolist(), about_milestone(one.key, int(sign > 0)))
+        for (one, sign), has in zip(tallied, differs, strict=True)
+    }
+    premises = {f"{entry['title']}." for entry, _ in findings.chain() if entry["is_change"]}  # the screen begins with them
+    return {name: one.cause for name, one in trace(change, questions).items() if one.steps[1:] and one.cause not in premises}

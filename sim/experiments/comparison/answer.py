@@ -24,7 +24,7 @@ from sim.utils.language.messages import Message
 from sim.utils.language.translation import ENGLISH, format_number, translate, translate_plural
 
 Data = dict[str, Any]
-CHANCE = Message("A simulation, not a record. Brackets hold 95 % intervals, for chance alone.", context="answer")
+CHANCE = Message("A simulation, not a record. Ranges are 95 % intervals, for chance alone.", context="answer")
 MEMBERS = Message("{alliance} ends with {after} members on average, instead of {before}.", context="answer")
 LIKELIEST = Message("Likeliest ending: “{title}” ({after} %, from {before} %)", context="answer")
 HALF_A_MEMBER = 0.5
@@ -140,7 +140,7 @@ class _Comparison:
             for total in (one for one in self.after.get("crisis_totals", ()) if one["event"] == event):
                 shares = {one.tone: one.value for one in help_shares(total, completed_runs(self.after))}
                 if shares.get("troops_promised", 0.0) >= NOTABLE:
-                    yield f"After the change, an alliance's troops arrive {words.in_runs(shares.get('troops', 0.0))}."
+                    yield f"The granted troops arrive {words.in_runs(shares.get('troops', 0.0))}."
                     for course in (one for one in self.after.get("crisis_courses", ()) if one["event"] == event):
                         yield from CrisisWords(self.after, course).absence()
 
@@ -233,7 +233,7 @@ class _Comparison:
         if links := [*dict.fromkeys(ASSUMPTIONS.get(name.partition("_")[0], humanise(name)) for name in assumed)]:
             yield f"This rests on the assumed {', and the assumed '.join(links[:2])}."
         has_changes = any(one.is_clear for one in outcomes)
-        if has_changes and "paths" not in self.explained and self.before:
+        if has_changes and {"paths", "causes"}.isdisjoint(self.explained) and self.before:
             yield "Causes were not traced; compare does so with --partings above 0."
         yield from filter(None, [findings.warning])
 

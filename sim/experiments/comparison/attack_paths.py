@@ -7,6 +7,7 @@ from sim.experiments.comparison.causes import ATTACK_MOTIVES, SO
 from sim.experiments.comparison.milestones import CRISIS
 from sim.experiments.comparison.pair_search import Influence, PairSearch, Path, Term, extend, shortest
 from sim.narration.risks import WeighedRisk
+from sim.rules.vocab import history, kinds
 from sim.rules.vocab.calendar import NEVER
 
 LEAST_LOGITS = 0.1
@@ -118,15 +119,20 @@ def _deterrence_path(search: PairSearch, attack: Attack) -> Path | None:
     return search.through_terms(terms, day, side) or shortest(law_path(search, one, day) for one in own)
 
 
-def leading_power(search: PairSearch, organisation: str, day: int) -> str | None:
-    """Return the state that leads an organisation on a day, if any."""
-    run = next(run for run in search.runs if run.names.knows("organisations", organisation))
+def leading_power(search: PairSearch, organisation: str, day: int, side: int = 0) -> str | None:
+    """Return the state that leads an organisation on a day, if any: in the run on `side`, unless only the other has it."""
+    run = next(run for run in (search.runs[side], search.runs[1 - side]) if run.names.knows("organisations", organisation))
     index = int(run.space_on(day).world.organisations["leading"][run.names.organisation(organisation)])
     return run.names.states[index] if index >= 0 else None
 
 
 def home_path(search: PairSearch, state: str, day: int, side: int) -> Path | None:
     """Return the path to an uprising, a rising or a coup that only the run on `side` has."""
+    rows = search.runs[side].rows
+    causes = rows[(rows["kind"] == kinds.E_RISK_CAUSE) & (rows["day"] == day) & (rows["detail"] == history.OF_IMPOSITION)]
+    if search.runs[side].names.state(state) in causes["who"]:
+        if path := search.recent(day, day, lambda one: one.side == side and one.reach.subject == state):
+            return extend(path, f"the government of {search.name(state)} was imposed from abroad")
     if path := search.through_term(Term("on_course", (state,)), day):
         step = "off that course, its crises at home lose their recorded dates and are drawn by chance"
         return extend(path, step, f"{search.name(state)} has left its recorded course, so its crises come by chance")
@@ -134,7 +140,7 @@ def home_path(search: PairSearch, state: str, day: int, side: int) -> Path | Non
     path = search.through_terms([*terms, Term("democracy", (state,))], day, side)
     path = path or search.recent(day - 1, 2 * YEAR, lambda one: one.side == side and _is_upheaval(one, state))
     step = f"the risk of a crisis at home in {search.name(state)} is {'higher' if side else 'lower'}"
-    return extend(path or search.edited(["hold"]), step)
+    return extend(path or search.edited(["hold"]), step, "")
 
 
 def _is_crisis_of(influence: Influence, states: Sequence[str]) -> bool:

@@ -26,9 +26,15 @@ QUANTITIES = {
     "grievance_with": ("{0} feels less let down by the alliance", "{0} feels more let down by the alliance"),
     "opinion": ("the public in {0} trusts the alliance less", "the public in {0} trusts the alliance more"),
     "dependence": ("{0} depends less on {1}", "{0} depends more on {1}"),
+    "gdp": ("the economy of {0} is smaller", "the economy of {0} is larger"),
+    "democracy": ("{0} is less democratic", "{0} is more democratic"),
+    "stability": ("{0} is less stable", "{0} is more stable"),
+    "legitimacy": ("the government of {0} has less support", "the government of {0} has more support"),
+    "readiness": ("the army of {0} is less ready", "the army of {0} is readier"),
+    "credibility": ("the alliance is less credible", "the alliance is more credible"),
     "debt": ("{0} owes {1} less", "{0} owes {1} more"),
 }
-"""The words for a quantity that is lower after the change, and for one that is higher."""
+"""The words for a quantity that is lower after the change, and for one that is higher. Any other has none."""
 SO = ", so "
 """Begins plain words that only make sense after those of the step before."""
 

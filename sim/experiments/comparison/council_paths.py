@@ -13,6 +13,7 @@ from sim.experiments.comparison.run_record import RunRecord
 from sim.experiments.formatting.numbers import humanise
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import history, kinds
+from sim.rules.vocab.calendar import NEVER
 
 ADOPTED = (kinds.VERDICTS.index("adopted"), kinds.VERDICTS.index("adopted_limited"))
 BALLOTS = {"yes": "votes yes", "no": "votes no", "abstain": "abstains"}
@@ -39,8 +40,12 @@ class SharedCrisis:
         return None if own is None or others is None else cls(search, [others, own] if side else [own, others])
 
     def fight_path(self) -> Path | None:
-        """Return the path to another result of the fighting: through the help granted, the sides' strength or the mandate."""
-        search = self.search
+        """Return the path to another result of the fighting: through a ceasefire, help, the sides' strength or the mandate."""
+        search, parties = self.search, {self.target, self.aggressor}
+        if path := search.recent(
+            NEVER, NEVER - self.day, lambda one: "ceasefire" in one.reach.effects and parties <= one.reach.ids
+        ):
+            return path
         for one, side in search.alone:
             if one.category == HELP and one.row is not None and one.row.subject == self.rows[side]["subject"]:
                 if path := search.path_through(one, side):
@@ -72,6 +77,8 @@ class SharedCrisis:
         search, target = self.search, self.target
         if path := search.through_term(Term("member", (target, organisation)), self.day):
             return path
+        if self.aggressor and (path := search.through_term(seat := Term("member", (self.aggressor, organisation)), self.day)):
+            return extend(path, f"the attacker is {'now' if search.gap(seat, self.day) > 0.0 else 'no longer'} a member")
         rulings = self._rulings(organisation)
         differing = (pair for pair in zip_longest(*rulings) if None in pair or _gist(pair[0]) != _gist(pair[1]))
         first, second = next(differing, (None, None))
@@ -91,6 +98,8 @@ class SharedCrisis:
                 or search.through_terms(elsewhere, day, 1)
                 or search.edited(["appeal", "sought"])
                 or search.through_terms(terms, day, 1)
+                or self._seats_path(organisation, day)
+                or search.recent(day, YEAR, lambda one: one.side == 1 and one.reach.subject == target)
             )
             step = f"{organisation} considers {_motion(second)} instead of {_motion(first)}"
             return extend(path, step, _other_motion(first, second))
@@ -105,6 +114,11 @@ class SharedCrisis:
         if law is not None and (passed.ruling["no"] > 0 or _choices(search, first, 0) == _choices(search, second, 1)):
             return extend(law, f"under the other voting rule, {result}", BY_RULE[passed is second])
         return extend(self._vote_path(organisation, day, first, second) or law, result, "")
+
+    def _seats_path(self, organisation: str, day: int) -> Path | None:
+        """Return the path through the seat of a leading power, which decides what can be asked."""
+        states = (leading_power(self.search, organisation, day, side) for side in (0, 1))
+        return self.search.through_terms((Term("member", (one, organisation)) for one in states if one), day, 1)
 
     def _rulings(self, organisation: str) -> list[list[Ruling]]:
         return [_rulings(run, organisation, int(row["subject"])) for run, row in zip(self.search.runs, self.rows, strict=True)]
@@ -232,17 +246,32 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     ruptures = rows[(rows["kind"] == kinds.E_RUPTURE) & (rows["day"] == day)]
     if search.gap(Term("member", seat), day) * away * (1 if side else -1) > 0.0:  # in the other run it has gone or come already
         path = search.through_term(Term("member", seat), day)
-        is_split = away > 0 and search.runs[side].names.state(state) in ruptures["who"]
-        return extend(path, f"another member attacks {search.name(state)}") if is_split else path
+        if away > 0 and search.runs[side].names.state(state) in ruptures["who"]:
+            return extend(path, f"another member attacks {search.name(state)}")
+        fall = _latest_fall(search, state, day, side) if away > 0 else None
+        return (
+            path
+            if fall is None
+            else extend(path, f"its government falls all the same: {fall.title}", f"{fall.title.partition(';')[0]}, all the same")
+        )
     for row in ruptures:
         war = crisis_of(search.runs[side], int(row["subject"]))
         if search.runs[side].names.states[row["who"]] == state and war is not None and search.is_alone(war):
             return extend(search.path_through(war, side), f"the war between members splits {organisation}")
+        shared = None if war is None else SharedCrisis.of(search, war, side)
+        if shared is not None and shared.aggressor and shared.target == state:
+            if path := search.through_term(Term("member", (shared.aggressor, organisation)), shared.day):
+                return extend(path, f"another member attacks {search.name(state)}")
     if verb == "joins":
         invited = search.recent(day, 3 * YEAR, lambda one: "invite" in one.reach.effects and one.reach.ids.issuperset(seat))
         if invited is not None:
             return invited
-    leader = leading_power(search, organisation, day) or state
+    leaders = [leading_power(search, organisation, day, one) or state for one in (0, 1)]
+    leader = leaders[0] if leaders[0] != state else leaders[1]
+    if leaders[0] != leaders[1] and (
+        path := search.through_terms([Term("member", (one, organisation), -away) for one in leaders], day, side)
+    ):
+        return extend(path, f"{organisation} has another leading power", f"{SO}another power leads it")
     for row in _alienations(search.runs[side], state, day):
         is_turn = row["detail"] == history.OWN_TURN
         terms = turn_terms(search, state, leader) if is_turn else strength_terms(leader, -1)
@@ -265,6 +294,13 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     return extend(
         law_path(search, organisation, day, 3 * YEAR), f"{search.name(state)} decides under another law of {organisation}"
     )
+
+
+def _latest_fall(search: PairSearch, state: str, day: int, side: int) -> Milestone | None:
+    """Return the fall of a state's government in the year up to a day, in one run."""
+    recent = (one for one in reversed(search.runs[side].milestones) if day - YEAR < one.day <= day)
+    reaches = ((one, search.change.reach_of(one, side)) for one in recent)
+    return next((one for one, reach in reaches if reach.subject == state and reach.is_fall), None)
 
 
 def _alienations(run: RunRecord, state: str, day: int) -> np.ndarray:

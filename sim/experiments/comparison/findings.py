@@ -168,7 +168,8 @@ class Findings:
         trace = self.explained.get("paths", {}).get(outcome.name)
         if trace is not None and not trace["steps"]:
             return "No cause was found."
-        return f"Why: {trace['cause']}" if trace and "cause" in trace else ""
+        cause = trace.get("cause") if trace else self.explained.get("causes", {}).get(outcome.name)
+        return f"Why: {cause}" if cause else ""
 
     def headlines(self) -> list[Outcome]:
         """Return the gravest clear differences that were not asked about, each fact once.

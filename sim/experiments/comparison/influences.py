@@ -12,7 +12,7 @@ from sim.scenario.validation.risks import leader_change
 
 WORD = re.compile(r"[A-Za-z0-9-]+")
 AFTERMATH = 366
-"""Days for which a crisis or an answer to it is taken to act. Everything else acts on its own day."""
+"""Days for which a crisis, an answer to it or a ceasefire is taken to act. Everything else acts on its own day."""
 OPTION_WORDS = {
     "--agents": ("vote", "appeal", "tie", "attack"), "--crises": ("crises",), "--from": ("crises", "vote", "appeal", "tie"),
     "--uncertain": ("vote", "appeal", "tie", "attack", "hold"),
@@ -114,7 +114,7 @@ class TheChange:
             if "crisis" in keys:
                 ids.update(self.readers[0].names.organisations)
             series = frozenset(one for entry in entries for one in self._explained(entry))
-            reach = Reach(frozenset(ids), keys, AFTERMATH if "crisis" in keys else 1, series)
+            reach = Reach(frozenset(ids), keys, 1 if keys.isdisjoint(("crisis", "ceasefire")) else AFTERMATH, series)
             if leader := next(filter(None, map(leader_change, entries)), None):
                 reach = reach._replace(subject=leader.state, is_fall=leader.how in ("ousted", "deposed"))
             self._reaches[name] = reach

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from sim.experiments.comparison.causes import QUANTITIES, Step
 from sim.experiments.comparison.chain import Pair, unmatched
 from sim.experiments.comparison.influences import Reach, TheChange
-from sim.experiments.comparison.milestones import COURSE, EVENT, GENERATED_MARK, MEMBERSHIP, MOVED, Milestone
+from sim.experiments.comparison.milestones import COURSE, EVENT, GENERATED_MARK, HELP, MEMBERSHIP, MOVED, Milestone
 from sim.experiments.comparison.run_record import RunRecord
 from sim.experiments.formatting.numbers import fixed, humanise
 from sim.narration.names import sentence_case
@@ -118,6 +118,10 @@ class PairSearch:
             step = f"moved from {date.fromordinal(days[0])} to {date.fromordinal(days[1])}: {milestone.title}"
             return extend(path, step, f"“{milestone.title}” comes {'later' if days[1] > days[0] else 'earlier'}")
         plain = milestone.text.replace(GENERATED_MARK, "")
+        if milestone.key[0] == EVENT and not self.runs[side].names.words("events", milestone.event):  # only bookkeeping
+            return extend(path, milestone.text if side else f"does not happen: {milestone.text}", "")
+        if milestone.key[0] == HELP and not side:
+            return extend(path, f"does not happen: {milestone.text}", f"the council no longer grants {milestone.key[2]}")
         if side:
             return extend(path, milestone.text, plain)
         return extend(path, f"does not happen: {milestone.text}", f"“{plain}” does not happen")
@@ -173,8 +177,7 @@ class PairSearch:
         first, second = (fixed(value, decimals) for value in values)
         name = QUANTITY_NAMES.get(term.word, humanise(term.word))
         owners = (" towards " if term.word in DIRECTED else " and ").join(map(self.name, term.ids))
-        plain = f"the {name} of {owners} is {'higher' if gap > 0.0 else 'lower'}"
-        plain = QUANTITIES[term.word][gap > 0.0].format(*map(self.name, term.ids)) if term.word in QUANTITIES else plain
+        plain = QUANTITIES[term.word][gap > 0.0].format(*map(self.name, term.ids)) if term.word in QUANTITIES else ""
         return extend(path, f"{name} of {owners}: {second} instead of {first}", plain)
 
     def name(self, key: str) -> str:

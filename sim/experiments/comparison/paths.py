@@ -112,6 +112,7 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
         first = lacking.names.states[recorded["first"]]
         if recorded["risk"] <= history.WAR:
             target = lacking.names.states[recorded["second"]]
+            yield _means_path(search, first, day, side) if recorded["risk"] == history.WAR else None
             yield attack_path(search, Attack(first, target, day, side, bool(recorded["risk"] == history.WAR)), name)
         elif recorded["risk"] == history.SUCCESSION:
             yield search.through_term(Term("on_course", (first,)), day)
@@ -126,6 +127,14 @@ def _reasons_missing(search: PairSearch, name: str, day: int, side: int) -> Iter
         parties = [one for one in (entry.crisis.target, entry.crisis.by) if one]
         able = strength_terms(parties[-1], 1) if entry.crisis.by and recorded["risk"] == history.NO_RISK else []
         yield search.through_terms([*(Term("present", (one,), 1) for one in parties), *able], day, side)
+
+
+def _means_path(search: PairSearch, attacker: str, day: int, side: int) -> Path | None:
+    """Return the path through an economy so much smaller that it averts a recorded war. No logged motive shows that."""
+    term, near = Term("gdp", (attacker,)), float(search.runs[1].start.setting.parameters["record_near"][0])
+    having, lacking = (search.runs[one].value(term.text, day) or 0.0 for one in (side, 1 - side))
+    step = f"{search.name(attacker)} {'has' if side else 'lacks'} the means that it had in history"
+    return extend(search.through_term(term, day), step, "") if near * lacking < having else None
 
 
 def _days_moved(run: RunRecord, name: str, day: int) -> int:

@@ -31,7 +31,7 @@ def compared(capsys, *arguments):
     summaries = summaries_of(OUT, comparison)
     [answer] = comparison_answers(comparison, explanation, summaries)
     assert answer.sentence in printed
-    # The screen gives causes only for the graver half of its events, so only the gravest is sure to have one.
+    # The screen gives causes for one or two events, so only the gravest is sure to have one.
     assert all(one.cause in printed and f"{one.before} {one.after}".strip() in printed for one in answer.history[1:2])
     for text in (one.difference for one in answer.changes):
         assert text in page_text(OUT) and for_markdown(text) in (OUT / "comparison.md").read_text("utf-8")

@@ -72,6 +72,27 @@ def test_the_premise_is_no_headline_and_decided_questions_are_left_out(capsys):
     printed, answer = answered(capsys, what_if("2022-02-15", {"cancel": {"event": "ukraine_2022"}}))
     assert INVASION not in answer.sentence and INVASION in [one.title for one in answer.changes]
     assert "Crimea" not in printed and answer.history[0].was_title == INVASION
+    assert "Why: The army of Russia is less tied down" in printed
+
+
+@pytest.mark.parametrize(
+    ("day", "effect", "title", "cause"),
+    [
+        ("2022-04-15", {"ceasefire": {"between": ["RUS", "UKR"], "ends": "settled"}}, "Azerbaijan attacks Armenia", "tied down"),
+        ("2018-09-02", {"join": {"organisation": "CSTO", "state": "AZE"}}, "Armenia freezes", "Another member attacks Armenia"),
+        ("2015-01-15", {"shift": {"gdp": "AZE", "by": "-55%"}}, "War over Nagorno-Karabakh", "economy of Azerbaijan is smaller"),
+        ("2015-05-02", {"leave": {"organisation": "CSTO", "state": "RUS"}}, "Kyrgyzstan drops out", "another power leads it"),
+    ],
+)
+def test_a_batch_gives_the_cause_of_a_grave_event(capsys, day, effect, title, cause):
+    _, answer = answered(capsys, what_if(day, effect), 40)
+    assert cause in next(one.cause for one in answer.history if one.title.startswith(title))
+
+
+def test_the_fate_of_a_state_that_leaves_goes_before_its_patrons_anger(capsys):
+    _, answer = answered(capsys, what_if("2021-08-02", {"leave": {"organisation": "CSTO", "state": "ARM"}}), 16)
+    assert answer.sentence.startswith("“Azerbaijan attacks Armenia” still happens") and "resents" in answer.reactions[0].text
+    assert answer.questions.startswith(f"Kept from the record, by default: {INVASION}")
 
 
 @pytest.mark.parametrize(

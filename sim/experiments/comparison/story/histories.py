@@ -91,7 +91,9 @@ class Histories:
     def complete(self, changed: Collection[Moment]) -> list[Moment]:
         """Return the change, the events that differ, and the gravest of those that stay."""
         room = MOST_COLUMNS - 1 - sum(1 + (one.kind in SHIFTS) for one in changed)
-        return [self.change(), *changed, *[*self._staying(changed)][: min(room, 3)]]
+        differing = {crisis_key(entry["key"])[1] for entry, one in self.findings.chain() if one.size >= 2 * NOTABLE}
+        staying = self.staying(differing | {one.about[0] for one in changed})
+        return [self.change(), *changed, *[*staying][: min(room, 3)]]
 
     def _differing(self, entry: Data, outcome: Outcome, others: int) -> Moment:
         """Return an event that is rarer or likelier, and in which so many `others` do the same."""
@@ -106,11 +108,14 @@ class Histories:
         if tuple(entry["key"][:2]) == (CRISIS, "aggression"):  # the same states may fight a recorded one too
             title = translate("A further war: {title}", self.wording.language, context="answer", title=title)
         if others:
-            title = translate("{title} (like {n} others)", self.wording.language, context="answer", title=title, n=others)
+            title = translate("{title} (and so do {n} others)", self.wording.language, context="answer", title=title, n=others)
         is_dated = key[0] == EVENT and key[1] not in self.findings.explained.get("undated", ())
         label = translate(LABELS[kind], self.wording.language, share=shown)
-        clause, _, crisis = title.partition(": ")
-        shown = f"{clause} ({crisis})" if entry["category"] in (HELP, DEFEAT) else title
+        if entry["category"] in (HELP, DEFEAT):
+            clause, _, crisis = title.partition(": ")
+            shown = translate("{clause} in “{crisis}”", self.wording.language, context="answer", clause=clause, crisis=crisis)
+        else:
+            shown = title
         moment = Moment(kind, label, shown, self._state(key), entry["date"], is_dated, before, after, outcome.name, key[1:])
         return moment._replace(
             sentence=self._sentence(entry, outcome, title), cause=self.findings.cause(outcome), size=outcome.size
@@ -127,9 +132,10 @@ class Histories:
         own = {tuple(one["key"][:3]) for one, _ in self.findings.chain() if one["is_change"]}
         if entry["category"] == MEMBERSHIP and tuple(entry["key"][:3]) in own:  # without the change, it had no such seat
             return translate(
-                "Later, {title} {how}.",
+                "Around {year}, {title} {how}.",
                 language,
                 context="answer",
+                year=entry["date"][:4],
                 title=in_sentence(title),
                 how=self.wording.in_runs(outcome.second),
             )
@@ -166,10 +172,8 @@ class Histories:
             return self.findings.crises.get(key[1], {}).get("target", "")
         return key[2] if key[0] == CRISIS else key[1]
 
-    def _staying(self, changed: Collection[Moment]) -> Iterator[Moment]:
-        """Yield the grave scripted crises that most runs still have, and on which nothing else differs."""
-        differing = {crisis_key(entry["key"])[1] for entry, one in self.findings.chain() if one.size >= 2 * NOTABLE}
-        differing |= {one.about[0] for one in changed}
+    def staying(self, differing: Collection[str]) -> Iterator[Moment]:
+        """Yield the grave scripted crises that most runs still have, apart from the events in `differing`."""
         asked = {name for one in self.after.get("questions", ()) for name in one["about"]}
         totals = [one for one in self.after.get("crisis_totals", ()) if one["event"] and one["date"] >= self.since]
         totals = [one for one in totals if one["event"] not in differing and 2 * one["runs"] > completed_runs(self.after)]

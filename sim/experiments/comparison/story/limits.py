@@ -22,7 +22,8 @@ LIMITS = translatable({
     "patron": "{name} is no patron in the model, so it neither courts nor protects a state that turns to it.",
     "economy": "The model has no prices or trade, so a change of GDP does not spread to other economies.",
     "absorbed": "The model does not ask whether the people of {name} consent, and they cannot rise on their own.",
-    "ruler": "The new ruler of {name} has no character, so only the regime and relations differ. Give one, such as hawk.",
+    "ruler": "The new ruler of {name} has no character, so only the regime and relations differ. "
+    "Give one: liberal, loyalist, nationalist or hawk.",
     "heir": "Nothing says who takes over in {name}, or what that ruler wants. Add a leader with a character.",
     "units": "The size of a force matters only in a crisis that needs it. To test it, add such a crisis.",
 }, context="answer")  # fmt: skip

@@ -7,7 +7,7 @@ from sim.experiments.batch.answers.parts import Moment
 from sim.experiments.batch.answers.questions import in_sentence
 from sim.experiments.comparison.findings import Findings
 from sim.experiments.comparison.gravity import ENDING, LAND, LEADER, LESSER_HELP, SEAT, WAR
-from sim.experiments.comparison.milestones import HELP
+from sim.experiments.comparison.milestones import HELP, MEMBERSHIP
 from sim.experiments.comparison.outcomes import SHARE, Outcome
 from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
 from sim.experiments.comparison.story.questions import Question
@@ -31,7 +31,7 @@ LASTS = translatable({
 }, context="answer")  # fmt: skip
 EXODUS, STILL, AS_BEFORE = translatable((
     "Other members go too, and the alliance ends with {after} on average instead of {before}.",
-    "Still, {statement}.",
+    "Still, {statement}, as recorded.",
     "{statement} {how}, about as before.",
 ), context="answer")  # fmt: skip
 
@@ -41,7 +41,7 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     findings, wording = histories.findings, histories.wording
     asked = [one for one in questions if one.is_news]
     left = {entry["key"][1] for entry, _ in findings.chain() if entry["is_change"] and entry["key"][-1] == "leaves"}
-    minor = findings.explained.get("minor", ())
+    minor, wars = findings.explained.get("minor", ()), histories.after.get("variant", {}).get("wars", ())
     concerns_all = {*histories.states} <= {_leader(histories.after)}
 
     def nearness(*parties: str) -> float:
@@ -52,12 +52,25 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
         for one in asked
         if one.state not in left
     ]
+    at_home: list[News] = []
+    seats: set[tuple[str, ...]] = set()
     for gravity, event in events:
         is_premise = event.name.startswith(HELP) and event.state in left  # no alliance helps one that has left
-        if not is_premise and not any(one.is_same_fact_as(event) for one in asked):
+        is_repeat = event.about[:2] in seats  # a state that leaves has often frozen its seat first
+        if not is_premise and not is_repeat and not any(one.is_same_fact_as(event) for one in asked):
             gravity *= nearness(event.state, *event.about)
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY and event.about[0] not in minor)), event.sentence))
-    news += [*_reaction(findings, wording), *exodus(findings, wording), *([] if questions else _ending(findings, wording))]
+            at_home += news[-1:] * (event.state in histories.states and event.about[0] not in minor)
+            seats |= {event.about[:2]} if event.name.startswith(MEMBERSHIP) else set()
+    news += [*exodus(findings, wording), *([] if questions else _ending(findings, wording))]
+    for gravity, reaction in _reaction(findings, wording):
+        # What becomes of the changed state goes before what others think of it.
+        attacks = histories.staying({name for one in questions for name in one.about})
+        at_home += [(0.0, one.sentence) for one in attacks if one.state in left and one.about[0] in wars]
+        fate = max(at_home, key=lambda item: item[0], default=None)
+        if fate is not None and gravity > max(news, default=(0.0, ""))[0]:
+            news = [(gravity, fate[1]), *(one for one in news if one != fate)]
+        news.append((gravity, reaction))
     return sorted(news, key=lambda item: -item[0])
 
 

@@ -9,13 +9,14 @@ from sim.experiments.batch.answers.questions import as_sentences, in_sentence
 from sim.experiments.comparison.findings import Findings
 from sim.experiments.comparison.milestones import EVENT
 from sim.experiments.comparison.outcomes import NOTABLE, Outcome
-from sim.experiments.comparison.story.histories import Histories
+from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
 from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR, OF_A_RULER
 from sim.experiments.comparison.story.news import WORTH_A_HEADLINE, exodus, ranked_news, what_lasts, what_stays
 from sim.experiments.comparison.story.questions import compared_questions
 from sim.experiments.comparison.story.wording import Wording
 from sim.experiments.formatting.numbers import percentage
 from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
 from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import ENGLISH, format_number, translate
 
@@ -29,7 +30,8 @@ NOT_REPLACED = Message(
     "The model seldom invents a war in place of a recorded one, so this does not show a lasting peace.",
     context="answer",
 )
-AS_BEFORE, NEVER = translatable(("About as before:", "In no run:"), context="answer")
+KEPT, AS_BEFORE, NEVER = translatable(("Kept from the record, by default:", "About as before:", "In no run:"), context="answer")
+RISING = kinds.EVENT_KINDS[kinds.E_RISK_CAUSE]
 OFTEN = 0.1
 MOST_REACTIONS, MOST_LIMITS = 4, 2
 
@@ -105,7 +107,8 @@ class Story:
             first = translate("Only small things change. {finding}", self.language, context="answer", finding=first)
         fate, still = what_stays(self.histories, self.questions)
         seconds = (text for gravity, text in others[:1] if gravity >= WORTH_A_HEADLINE and len(fate + first + text) <= HEADLINE)
-        return " ".join(filter(None, (fate, first, *seconds, self._nuclear_war(OFTEN) or still)))
+        text = " ".join(filter(None, (fate, first, *seconds)))
+        return " ".join(filter(None, (text, self._nuclear_war(OFTEN) or still * (len(text + still) <= HEADLINE))))
 
     def quiet_headline(self) -> str:
         """Return the headline for a change without grave consequences, which says whether any rule has read it."""
@@ -150,12 +153,23 @@ class Story:
         if self.is_declined:  # a figure would be quoted as a finding
             listed = ", ".join(in_sentence(one.outcome.title) for one in self.questions)
             return listed and translate("Left open: {listed}.", self.language, context="answer", listed=listed)
-        steady = [(one.outcome.title, one.share) for one in self.questions if not one.moves]
-        return as_sentences(steady, translate(AS_BEFORE, self.language), translate(NEVER, self.language))
+        wars, never = {*self.after.get("variant", {}).get("wars", ())}, translate(NEVER, self.language)
+        steady = [one for one in self.questions if not one.moves]
+        kept = [one for one in steady if one.about & wars and one.share >= NEARLY_ALWAYS]
+        parts = ((KEPT, kept), (AS_BEFORE, [one for one in steady if one not in kept]))
+        sentences = (
+            as_sentences([(one.outcome.title, one.share) for one in own], translate(opening, self.language), never)
+            for opening, own in parts
+        )
+        return " ".join(filter(None, sentences))
 
     def reactions(self) -> Iterator[Reaction]:
         """Yield the usual reactions to what the change brings, the commonest first."""
-        for one in () if self.is_declined else self.findings.explained.get("reactions", ())[:MOST_REACTIONS]:
+        risings = {one.state for _, one in self.events if one.about[0] == "insurgency" and one.cause}
+        usual = [
+            one for one in self.findings.explained.get("reactions", ()) if one["kind"] != RISING or one["who"][0] not in risings
+        ]
+        for one in () if self.is_declined else usual[:MOST_REACTIONS]:
             text, share = sentence_case(self.wording.reaction(one)), one["share"]
             yield Reaction(one["who"][0], text, self.wording.in_runs(share), share > 0.5)
 
