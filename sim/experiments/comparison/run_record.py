@@ -21,11 +21,14 @@ class RunRecord:
         self.reader, self.start, self.names, self.seed = reader, reader.start, reader.names, seed
         run, parts = Run(self.start, seed), []
         self.first_day, self.last_day = run.day, run.last_day
-        self._spaces: dict[int, StateBuffer] = {}
+        self._changes: dict[int, tuple[np.ndarray, np.ndarray]] = {}
+        """For some days, which words of the world state differ from the start, and their values. Whole copies are too large."""
+        self._latest = (0, run.space)
+        self._values: dict[tuple[str, int], float | None] = {}
         for day in range(self.first_day, self.last_day + 1, CHECKPOINT_DAYS):
-            self._spaces[day] = run.space.fork()
+            self._keep(day, run.space)
             parts += run.live(min(day + CHECKPOINT_DAYS, self.last_day + 1))
-        self.checkpoints = [*self._spaces]
+        self.checkpoints = [*self._changes]
         self.rows = np.concatenate([part.events.view(np.int64) for part in parts]).view(parts[0].events.dtype)
         self.rulings: list[Ruling] = [ruling for part in parts for ruling in part.rulings]
         self.milestones = [*reader.read(self.rows, with_causes=True)]
@@ -35,17 +38,29 @@ class RunRecord:
     def value(self, text: str, day: int) -> float | None:
         """Return an expression's value at the start of a day, or None if the scenario cannot evaluate it."""
         expression = self.reader.expression(text)
-        return None if expression is None else expression.value(self.space_on(day).world)
+        if (text, day) not in self._values:
+            self._values[text, day] = None if expression is None else expression.value(self.space_on(day).world)
+        return self._values[text, day]
 
     def space_on(self, day: int) -> StateBuffer:
         """Return the world state at the start of a day. It must not be changed."""
         day = min(max(day, self.first_day), self.last_day + 1)
-        if day not in self._spaces:
-            run = self._resumed(self._spaces[self.checkpoints[bisect_right(self.checkpoints, day) - 1]])
+        if day not in self._changes:
+            run = self._resumed(self.space_on(self.checkpoints[bisect_right(self.checkpoints, day) - 1]))
             for _ in run.live(day):
                 pass
-            self._spaces[day] = run.space
-        return self._spaces[day]
+            self._keep(day, run.space)
+            self._latest = (day, run.space)
+        if self._latest[0] != day:
+            space, (indices, values) = self.start.space.fork(), self._changes[day]
+            space.buffer.view(np.int64)[indices] = values
+            self._latest = (day, space)
+        return self._latest[1]
+
+    def _keep(self, day: int, space: StateBuffer) -> None:
+        words = space.buffer.view(np.int64)
+        indices = np.flatnonzero(words != self.start.space.buffer.view(np.int64)).astype(np.int32)
+        self._changes[day] = (indices, words[indices])
 
     def opening_of(self, crisis: Milestone) -> np.record | None:
         """Return the row with which a milestone's crisis opened, or None if it has none."""

@@ -66,6 +66,7 @@ def trace(change: TheChange, questions: Mapping[str, Question]) -> dict[str, Tra
         search = search_pair(change, seed)
         for name in asked[seed]:
             paths[name][seed] = questions[name].ask(search)
+        del search  # or two pairs would be in memory at once
     return {name: commonest(own) for name, own in paths.items()}
 
 
