@@ -5,10 +5,10 @@ from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import format_number, list_names, translate
 
 TERMS = translatable((
-    "", "money", "debt relief", "cheap gas", "arms", "a shorter mandate", "a later vote", "a vote for an amendment",
-    "backing for the post of secretary general", "troops", "a base", "the closure of a base", "a yes vote", "a no vote",
-    "staying in the alliance", "an application to join", "notice to leave", "a state's membership", "help for a state",
-    "a contingent",
+    "", "money", "debt relief", "cheap gas", "arms", "a shorter mandate (any force is smaller too)", "a later vote",
+    "a vote for an amendment", "backing for the post of secretary general", "troops", "a base", "the closure of a base",
+    "a yes vote", "a no vote", "staying in the alliance", "an application to join", "notice to leave", "a state's membership",
+    "help for a state", "a contingent",
 ), context="deal")  # fmt: skip
 """A noun phrase for each of `deals.TERMS`."""
 SUBJECTS = translatable({

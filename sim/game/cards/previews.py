@@ -211,7 +211,8 @@ def placeholders(cabinet: Advisers, name: str, card: CardEntry, whom: str) -> di
         words["base"] = names.text("bases", place) if place >= 0 else ""
     if "{deal" in text:
         numbered = np.flatnonzero(game.space.world.deals["number"] == asked.subject) if asked is not None else ()
-        words["deal"] = "".join(f"{deal_at(game.space, names, int(place)).text.rstrip('.')}." for place in numbered)
+        texts = (deal_at(game.space, game.setting, names, int(place)).text for place in numbered)
+        words["deal"] = "".join(f"{text.rstrip('.')}." for text in texts)
     if "{relief" in text:
         relief = read_relief(game.space.world, asked.subject) if asked is not None else None
         words["relief"] = f"{sentence_case(cabinet.say(relief.text))}." if relief is not None else ""

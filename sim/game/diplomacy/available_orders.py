@@ -123,7 +123,7 @@ class OrderCatalogue:
         """Return reducing the state's own motion to a burden from 0 to 1."""
         order, price = (
             Order(self.state, "amend", "cut_motion", serial, burden),
-            Price(0.0, 0.0, Message("a smaller and shorter mandate")),
+            Price(0.0, 0.0, Message("a shorter mandate, and any force is smaller")),
         )
         return self.action(order, "council", Message("ask for less"), price, (float(self.parameters.lowest_burden), 1.0))
 

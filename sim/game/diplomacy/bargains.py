@@ -63,14 +63,14 @@ class Bargaining(GamePosition):
     def deals(self, state: str | None = None) -> list[Deal]:
         """Return the unfinished and the latest finished offers and deals of one state or of all, oldest first."""
         state = state and self.names.state_id(state)
-        return deal_view.deals_of(self.space, self.names, state)
+        return deal_view.deals_of(self.space, self.setting, self.names, state)
 
     def deal(self, number: int) -> Deal:
         """Return the deal that a decision of kind `deal` or `keep` has as its subject. Raises ValueError if there is none."""
         rows = (self.space.world.deals["number"] == number).nonzero()[0]
         if number <= 0 or not len(rows):
             raise ValueError(f"there is no deal {number}")
-        return deal_view.deal_at(self.space, self.names, int(rows[0]))
+        return deal_view.deal_at(self.space, self.setting, self.names, int(rows[0]))
 
     def promises_on(self, motion: int, state: str) -> list[Promise]:
         """Return the promises that bind a state's vote on a motion."""

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.game.diplomacy.motion_commitments import describe_cut
 from sim.narration.deals import DEAL_SENTENCES, WARNING, payment_words, term_words
 from sim.narration.motions import describe_motion
 from sim.narration.names import describe_clause
@@ -97,12 +98,14 @@ def wants(space: StateBuffer, setting: Setting, names: Names, state: str, serial
     return found[:WANTS_SHOWN] or [Want("money", 0, 0.0, term_words(deals.MONEY, names.language))]
 
 
-def sides_of(space: StateBuffer, names: Names, place: int) -> tuple[str, str]:
+def sides_of(space: StateBuffer, setting: Setting, names: Names, place: int) -> tuple[str, str]:
     """Describe what the giver of a deal pays and what it gets."""
     give, get = (
         words_for(space, names, int(row.term), int(row.subject), float(row.value)) for row in space.world.promises[place]
     )
-    term = int(space.world.promises["term"][place, deals.GIVE])
+    term, subject = (int(space.world.promises[field][place, deals.GIVE]) for field in ("term", "subject"))
+    if term == deals.SHORTER_MANDATE:
+        give = describe_cut(space, setting, names, subject, float(setting.parameters["lowest_burden"][0])) or give
     return payment_words(term, float(space.world.deals["money"][place]), names.language, give), get
 
 
@@ -111,12 +114,12 @@ def motives_of(row: np.record) -> tuple[tuple[str, float], ...]:
     return tuple(sorted(((name, float(row[f"motive_{name}"])) for name in deals.MOTIVES), key=lambda motive: -abs(motive[1])))
 
 
-def deal_at(space: StateBuffer, names: Names, place: int) -> Deal:
+def deal_at(space: StateBuffer, setting: Setting, names: Names, place: int) -> Deal:
     """Describe a row of the table of deals."""
     row, (give, get) = space.world.deals[place], space.world.promises[place]
     giver, taker = int(row.giver), int(row.taker)
     sort = "deal" if row.stage in (deals.AGREED, deals.CLOSED) else "offer" if row.proposer == giver else "demand"
-    payment, request = sides_of(space, names, place)
+    payment, request = sides_of(space, setting, names, place)
     parties = {"giver": names.text("states", giver), "taker": names.text("states", taker)}
     text = translate(DEAL_SENTENCES[sort if request else "promise"], names.language, payment=payment, request=request, **parties)
     owed = [int(side.due) for side in (give, get) if side.status == deals.OWED and side.term not in (deals.YES, deals.NO)]
@@ -129,13 +132,13 @@ def deal_at(space: StateBuffer, names: Names, place: int) -> Deal:
     )  # fmt: skip
 
 
-def deals_of(space: StateBuffer, names: Names, state: str | None = None) -> list[Deal]:
+def deals_of(space: StateBuffer, setting: Setting, names: Names, state: str | None = None) -> list[Deal]:
     """Return the unfinished and the latest finished offers and deals of one state or of all, oldest first."""
     rows = space.world.deals
     chosen = rows["number"] > 0
     if state is not None:
         chosen &= (rows["giver"] == names.state(state)) | (rows["taker"] == names.state(state))
-    return sorted(deal_at(space, names, int(place)) for place in np.flatnonzero(chosen))
+    return sorted(deal_at(space, setting, names, int(place)) for place in np.flatnonzero(chosen))
 
 
 def promises_on(space: StateBuffer, names: Names, serial: int, state: str) -> list[Promise]:

@@ -194,7 +194,7 @@ class OfferDesk:
         place = deal_orders.drafted(self.fork, self.setting, ask)
         row, gain, kept = self.fork.world.deals[place], 0.0, None
         acceptance, motives = self.acceptance(ask, float(row.probability)), motives_of(row)
-        text, _ = sides_of(self.fork, self.names, place)
+        text, _ = sides_of(self.fork, self.setting, self.names, place)
         if reading is not None:
             quotes.suppose_accepted(self.fork.world, self.setting, place)
             after = MotionFork(self.fork, self.setting, ask.subject, reading.aims)

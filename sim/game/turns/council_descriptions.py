@@ -3,6 +3,7 @@
 from sim.game.briefs.goals import describe_bearings
 from sim.game.briefs.own_help import question_of, situation_of
 from sim.game.cards.ledger import season_price
+from sim.game.diplomacy.motion_commitments import describe_cut
 from sim.game.session import Game
 from sim.game.turns.appeal_descriptions import describe_appeal, describe_visit
 from sim.game.turns.calendar_descriptions import describe_matter
@@ -75,6 +76,8 @@ def describe_action(game: Game, action: Action) -> Description:
     if influence:
         sentence = Message("costs {:g} influence, and a favour owed" if order.kind == "lobby" else "costs {:g} influence")
         cost = sentence.fill(float(influence))
+    if order.option == "cut_motion":
+        cost = describe_cut(game.space, game.setting, game.names, order.subject, order.value) or cost
     if action.price.uses_visit:
         cost = Message("{}; uses a visit", cost)
     if order.kind == "propose" or order.option == "table_amendment":

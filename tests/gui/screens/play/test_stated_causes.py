@@ -1,0 +1,71 @@
+"""Screens state the costs and causes that the simulation has, and nothing before it is true."""
+
+import re
+from datetime import date
+
+import pytest
+from gui.scene import blank_maps  # noqa: F401
+
+from sim.game.briefs.war_reports import rounded
+from sim.game.session import Game
+from sim.game.turns.questions import DECISION, PASS, VOTE, WINDOW_KINDS
+from sim.game.turns.table import Table
+from sim.game.view.council import Council
+from sim.game.watch.played import PlayedStory
+from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.scenario.models.bookmarks import ADDED_CRISIS
+
+pytestmark = pytest.mark.extended
+INVASION = """format: 7
+extends: real-timeline
+start: 2023-03-01
+events:
+  invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}
+"""
+
+
+@pytest.fixture(scope="module")
+def invasion(tmp_path_factory: pytest.TempPathFactory) -> str:
+    file = tmp_path_factory.mktemp("what-if") / "invasion.yaml"
+    file.write_text(INVASION, "utf-8")
+    return str(file)
+
+
+def after_appeal(world: str, seat: str, bookmark: str, seed: int) -> Game:
+    """Return a finished short start in which the player has asked for troops, and left all before that to ministers."""
+    table = Table.start(world, seat, bookmark, seed, WINDOW_KINDS)
+    while not table.question.move("appeal:rapid_reaction_force"):
+        table.play(PASS)
+    table.play("appeal:rapid_reaction_force")
+    table = Table(table.game, (DECISION, VOTE))
+    while table.question is not None:
+        table.play("vote:yes" if table.question.move("vote:yes") else PASS)
+    return table.game
+
+
+@pytest.fixture(scope="module")
+def vetoed() -> CrisisScene:
+    """Armenia's war, in which troops are vetoed and observers are granted two days later."""
+    game = after_appeal("armenia-2021", "ARM", "one-brigade", 918615506)
+    story = PlayedStory(game, date(2022, 9, 11).toordinal())
+    return CrisisScene(story, story.episodes[-1], "standard")
+
+
+def test_a_shorter_mandate_is_offered_with_the_troops_that_it_leaves(invasion: str) -> None:
+    table = Table.start(invasion, "RUS", ADDED_CRISIS, 138152518, WINDOW_KINDS)
+    cut = re.search(r"a smaller force \(about ([\d,]+) troops instead of ([\d,]+)\)", table.question.briefs[0].text)
+    assert cut and cut[0] in table.question.matter.text
+    (motion,) = Council(table.game, "RUS").pending()
+    assert f"{rounded(Council(table.game, 'RUS').task(motion).troops):,.0f}" == cut[2]
+    table.play("asked-deal:yes")
+    assert f"{rounded(Council(table.game, 'RUS').task(motion).troops):,.0f}" == cut[1]
+    assert "any force is smaller" in table.game.deals("RUS")[-1].text
+
+
+def test_an_appellant_is_told_by_how_much_its_own_bargains_cut_the_force(invasion: str) -> None:
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    table.play("asked-appeal:defence")
+    while table.question.kind != VOTE:
+        table.play(PASS)
+    cuts = [move for move in table.question.moves if "shorter_mandate" in move.id or "cut_motion" in move.id]
+    assert len(cuts) > 1 and all("troops instead of" in (move.description.plain or move.text) for move in cuts)
