@@ -52,6 +52,9 @@ def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -
         for space, setting, _ in mornings
         if space.world.theatres["opened"][slot] == episode.day
     ]
+    if episode.appeal is not None and episode.asked in kinds.TROOPS:  # the day of an appeal passes after the appeal was shown
+        asked = int(episode.appeal["day"])
+        fights = [one._replace(answer="open") if (one.day, one.answer) == (asked, "unasked") else one for one in fights]
     votes = {one.answered: one.answer for one in fights}  # the day of a vote passes after its roll call was shown
     return tuple(one._replace(answer=votes[one.day], answered=one.day) if one.day in votes else one for one in fights)
 

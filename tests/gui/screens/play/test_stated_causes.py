@@ -13,6 +13,7 @@ from sim.game.turns.table import Table
 from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.gui.screens.watch.fighting import fighting_beat
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 pytestmark = pytest.mark.extended
@@ -69,3 +70,8 @@ def test_an_appellant_is_told_by_how_much_its_own_bargains_cut_the_force(invasio
         table.play(PASS)
     cuts = [move for move in table.question.moves if "shorter_mandate" in move.id or "cut_motion" in move.id]
     assert len(cuts) > 1 and all("troops instead of" in (move.description.plain or move.text) for move in cuts)
+
+
+def test_the_fight_after_an_appeal_does_not_begin_unasked(vetoed: CrisisScene) -> None:
+    first = vetoed.episode.asked_on
+    assert fighting_beat(vetoed, first, first + 2, "ARM").stage.war.days[0].answer == "open"
