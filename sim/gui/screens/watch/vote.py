@@ -3,7 +3,8 @@
 from datetime import date
 
 from sim.game.briefs.wording import states_words
-from sim.game.watch.episodes import Episode, is_about_troops
+from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
+from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.place_names import translated
 from sim.gui.screens.scene.chamber import Chamber
@@ -88,7 +89,12 @@ def _what_follows(scene: CrisisScene, is_adopted: bool) -> Block | None:
         None if episode.roll_call is None else episode.roll_call.ruling,
         translate("Instead, {state} gets", state=scene.target),
     )
-    if episode.kind == kinds.AGGRESSION:  # a patron may still come on its own
+    grants = [one for one in episode.rulings if one.ruling.verdict in ADOPTED and one.ruling.instrument == episode.granted > 0]
+    if grants and row is not None and (day := int(grants[0].ruling.day)) > row.day:
+        if not scene.is_watched:
+            return None  # a player has yet to see the days until then
+        heading = translate("Later, on {day}, {state} gets", day=format_day(day, year=False), state=scene.target)
+    elif episode.kind == kinds.AGGRESSION and all(map(has_stands, grants)):  # a patron may still come on its own
         heading = translate("From the council, {state} gets", state=scene.target)
     detail = ""
     if row is not None and ground_of(int(row.verdict), row.no > 0) in BLOCKS and row.yes > row.no:

@@ -14,6 +14,7 @@ from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat
+from sim.gui.screens.watch.vote import roll_call_beat
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 pytestmark = pytest.mark.extended
@@ -75,3 +76,9 @@ def test_an_appellant_is_told_by_how_much_its_own_bargains_cut_the_force(invasio
 def test_the_fight_after_an_appeal_does_not_begin_unasked(vetoed: CrisisScene) -> None:
     first = vetoed.episode.asked_on
     assert fighting_beat(vetoed, first, first + 2, "ARM").stage.war.days[0].answer == "open"
+
+
+def test_a_roll_call_does_not_state_a_later_grant_as_its_own_result(vetoed: CrisisScene, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert not [block for block in roll_call_beat(vetoed).stage.tally if "gets" in block.heading]
+    monkeypatch.setattr(vetoed, "is_watched", True)
+    assert ("Later, on 16 September, Armenia gets", "Observers") in [block[:2] for block in roll_call_beat(vetoed).stage.tally]
