@@ -13,8 +13,10 @@ from sim.narration.theatres import TheatreView
 from sim.rules.compiler import call
 from sim.rules.fights.setbacks import lose_security, shares_power
 from sim.rules.orders.troop_orders import theatre_of
-from sim.rules.vocab import calendars
+from sim.rules.vocab import calendars, kinds
 from sim.rules.vocab.theatre import GOVERNMENT_FALLEN
+
+MOBILISED, ARRIVED = kinds.EVENT_KINDS[kinds.E_MOBILISED], kinds.EVENT_KINDS[kinds.E_ARRIVED]
 
 
 class SecurityLoss(NamedTuple):
@@ -34,6 +36,7 @@ class CrisisAccount(NamedTuple):
         after: Its end, or None if it was still going on when the calendar closed.
         fates: Each location's fate (`battle_summary.FATES`).
         terms: What came of the player's offer: "accepted", "refused" or "withdrawn"; "" if none was made.
+        has_halted_first: Whether its front line had moved for the last time before any of the council's troops arrived.
     """
 
     seen: TheatreView
@@ -41,6 +44,7 @@ class CrisisAccount(NamedTuple):
     fates: tuple[str, ...]
     terms: str
     loss: SecurityLoss
+    has_halted_first: bool = False
 
 
 def account_of(game: Game, seat: str) -> CrisisAccount | None:
@@ -60,9 +64,13 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
     if is_shared:
         places = world.theatre_places[slot]
         fates = tuple(fate_of(status, status) for status in places["status"][places["worth"] > 0.0].tolist())
+    opened, moved_on = (int(world.theatres[field][slot]) for field in ("opened", "moved_on"))
+    forces = {one.subject for one in game.events if one.kind == MOBILISED and one.who == seat and one.day >= opened}
+    was_helped = any(one.kind == ARRIVED and one.subject in forces and one.day <= moved_on for one in game.events)
     return CrisisAccount(
         read_theatre(game, world, slot, crisis), after, fates,
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security, has_fought_before),
+        bool(world.theatres["is_front"][slot]) and not was_helped,
     )  # fmt: skip
 
 

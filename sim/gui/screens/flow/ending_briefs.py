@@ -152,6 +152,8 @@ def calendar_brief(game: Game, review: CalendarReview, settings: Settings) -> Br
     words = [scenario_text(ending.text)] if ending is not None and ending.text else []
     if review.has_appeals:
         if account := account_of(game, review.seat):
+            if account.has_halted_first and review.force is not None and review.force.passed:
+                words.append(translate("The front had come to a halt before the council's troops could arrive."))
             words.append(_ground_words(account))
         seen = Appeals(game, review.seat)
         words += [repayment_words(seen, review.allies), defence_words(seen)]

@@ -7,14 +7,17 @@ import pytest
 from gui.scene import blank_maps  # noqa: F401
 
 from sim.game.briefs.war_reports import rounded
+from sim.game.review.calendar_review import CalendarReview
 from sim.game.session import Game
 from sim.game.turns.questions import DECISION, PASS, VOTE, WINDOW_KINDS
 from sim.game.turns.table import Table
 from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
+from sim.gui.screens.flow.ending_briefs import calendar_brief
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat
 from sim.gui.screens.watch.vote import roll_call_beat
+from sim.gui.settings import Settings
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 pytestmark = pytest.mark.extended
@@ -82,3 +85,10 @@ def test_a_roll_call_does_not_state_a_later_grant_as_its_own_result(vetoed: Cris
     assert not [block for block in roll_call_beat(vetoed).stage.tally if "gets" in block.heading]
     monkeypatch.setattr(vetoed, "is_watched", True)
     assert ("Later, on 16 September, Armenia gets", "Observers") in [block[:2] for block in roll_call_beat(vetoed).stage.tally]
+
+
+@pytest.mark.parametrize(("seed", "has_halted"), [(8, True), (5, False)])
+def test_an_ending_says_if_the_front_halted_before_help_arrived(seed: int, has_halted: bool) -> None:
+    game = after_appeal("siberia-convoy", "SIB", "one-convoy", seed)
+    brief = calendar_brief(game, CalendarReview(game, "SIB"), Settings())
+    assert brief.title == "They Came" and ("had come to a halt" in brief.text) == has_halted
