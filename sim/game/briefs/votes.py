@@ -45,6 +45,8 @@ def vote_brief(council: Council, serial: int) -> Brief:
         question += " " + translate("Without a yes, the charter allows only a lesser force.", language)
     elif motion.claim is not None:
         question += " " + translate("Without a yes, the charter allows no troops.", language)
+    elif motion.may_go_unpaid:
+        question += " " + translate(wording.UNPAID, language)
     is_on_troops = motion.claim is not None or kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS
     is_asked_to_go = is_on_troops and motion.target != council.seat
     return Brief(

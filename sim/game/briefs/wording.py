@@ -17,7 +17,7 @@ from sim.rules.vocab import kinds, law
 from sim.rules.vocab.number_format import percent
 from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
-from sim.utils.language.messages import translatable
+from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import list_names, translate
 
 BANDS = (0.07, 0.35, 0.65, 0.93)
@@ -45,6 +45,7 @@ QUESTIONS = translatable({
     "mission": "Send observers to {state}?", "statement": "Issue a statement for {state}?",
 })  # fmt: skip
 """The question of a vote in a crisis, by its claim or its measure."""
+UNPAID = Message("Members may vote yes and not pay, and then it fails.")
 NUMBERED = re.compile(r".* (\d+)")
 
 

@@ -45,6 +45,8 @@ COALITIONS = 24
 """Samples of who votes for a ruling that is upheld."""
 BIDDINGS = 16
 """Samples of the deals that computer states make on the eve of a vote."""
+NOTABLE = 0.05
+"""The least chance of a failure that a player is warned of. A judgement."""
 
 
 class Voter(NamedTuple):
@@ -95,6 +97,7 @@ class MotionReading(NamedTuple):
     words: str
     claim: Claim | None = None
     troops_chance: float | None = None
+    may_go_unpaid: bool = False
 
     def has_vote(self, state: str | None) -> bool:
         """Return whether a state may vote on the motion."""
@@ -152,6 +155,13 @@ class MotionFork:
 
     def chance(self, if_chosen: dict[int, int] | None = None, draws: int = DRAWS) -> float:
         """Return the probability of passing. `if_chosen` fixes the choices (`kinds.CHOICES`) of some state indices."""
+        return self._chance_of([kinds.ADOPTED, kinds.ADOPTED_LIMITED], if_chosen, draws)
+
+    def may_go_unpaid(self) -> bool:
+        """Return whether there is a notable chance that aid is agreed, but fails because too few members pay for it."""
+        return self.proposal.instrument == kinds.MATERIAL_AID and self._chance_of([kinds.NOBODY_PAYS], None, DRAWS) >= NOTABLE
+
+    def _chance_of(self, verdicts: list[int], if_chosen: dict[int, int] | None, draws: int) -> float:
         if self.reason != kinds.NO_REASON or self.is_withdrawn:
             return 0.0
         fixed = self.fixed.copy()
@@ -160,7 +170,7 @@ class MotionFork:
         counts = np.zeros(len(kinds.VERDICTS), np.int64)
         world = self.space.world
         motions.sample_verdicts(world, self.setting, self.slot, KEY, draws, self.bars, fixed, self.aims, counts)
-        return float(counts[kinds.ADOPTED] + counts[kinds.ADOPTED_LIMITED]) / draws
+        return float(counts[verdicts].sum()) / draws
 
     def odds(self) -> np.ndarray:
         """Return each state's cumulative probabilities of yes, of yes or abstain, and of attending (`motions.odds_of`)."""
@@ -291,7 +301,7 @@ def read(
         rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         chance_after_bids(space, reading) if with_bids else reading.chance(), describe_motion(row, names), claim,
-        troop_chance(reading) if claim is not None and with_troops else None,
+        troop_chance(reading) if claim is not None and with_troops else None, reading.may_go_unpaid(),
     )  # fmt: skip
 
 

@@ -2,6 +2,7 @@
 
 from sim.game.briefs.goals import describe_bearings
 from sim.game.briefs.own_help import question_of, situation_of
+from sim.game.briefs.wording import UNPAID
 from sim.game.cards.ledger import season_price
 from sim.game.diplomacy.motion_commitments import describe_cut
 from sim.game.session import Game
@@ -126,8 +127,8 @@ def claim_facts(motion: MotionReading) -> Facts:
 
 
 def describe_legal_position(motion: MotionReading) -> list[Message]:
-    """Return the lines on a ruling's merits and on what follows it, and on why there will be no vote."""
-    lines = []
+    """Return the lines on a ruling's merits and on what follows it, on unpaid aid, and on why there will be no vote."""
+    lines = [UNPAID] if motion.may_go_unpaid else []
     if motion.claim is not None:
         sequel = Message(
             "A ruling sends no troops. If it is upheld, the council votes on troops next ({}); if not, on lesser help."

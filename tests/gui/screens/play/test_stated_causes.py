@@ -92,3 +92,11 @@ def test_an_ending_says_if_the_front_halted_before_help_arrived(seed: int, has_h
     game = after_appeal("siberia-convoy", "SIB", "one-convoy", seed)
     brief = calendar_brief(game, CalendarReview(game, "SIB"), Settings())
     assert brief.title == "They Came" and ("had come to a halt" in brief.text) == has_halted
+
+
+def test_a_vote_on_aid_warns_that_members_may_not_pay(invasion: str) -> None:
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624, WINDOW_KINDS)
+    table.play("asked-appeal:aid")
+    while table.question.kind != VOTE:
+        table.play(PASS)
+    assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.matter.text
