@@ -37,6 +37,8 @@ class Prospect(NamedTuple):
     """The member that would block the motion, if it counts as lost."""
     ruling: Message | None = None
     """If a ruling must come first, a sentence on it and on the chance of each vote."""
+    motion: MotionReading | None = None
+    """The first vote, as it would open."""
 
     def chance_of(self, instrument: str) -> float:
         """Return the chance that the council grants exactly this instrument."""
@@ -75,7 +77,7 @@ def prospect(morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecisi
     against = blocker(motion, order.state) if motion.chance < LOST and motion.refusal is None else ""
     chances = percent(motion.chance), percent(motion.troops_chance or 0.0)
     ruling = None if motion.claim is None else FIRST_RULING[motion.claim.case].fill(*chances)
-    return Prospect(motion.instrument, motion.chance * then, against, ruling)
+    return Prospect(motion.instrument, motion.chance * then, against, ruling, motion)
 
 
 def blocker(motion: MotionReading, asking: str) -> str:

@@ -5,13 +5,14 @@ import re
 from sim.game.briefs import wording
 from sim.game.briefs.decisions import MEANINGS
 from sim.game.briefs.goals import with_goals
-from sim.game.briefs.records import Brief, Caption, Effect, Tone
-from sim.game.briefs.votes import split_measures
+from sim.game.briefs.records import Brief, Caption, Effect, Reading, Tone
+from sim.game.briefs.votes import split_measures, stands_on
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.meters import unit
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
+from sim.game.view.council import Council
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import format_money, format_points
 from sim.narration.names import sentence_case
@@ -131,5 +132,9 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         money = format_money(abs(offer.treasury), offer.cash_unit, language)
         prices.append(translate("Money \N{MINUS SIGN}{n}" if offer.treasury > 0 else "Money +{n}", language, n=money))
     caption = Caption(card.say(entry.title), "megaphone" if is_appeal else "arrow-right", effects, ", ".join(prices))
+    if not outlook.instead and outlook.prospect is not None and (motion := outlook.prospect.motion) is not None:
+        unpaid = [Effect(translate("Members may agree, but not pay", language), "bad")] if motion.may_go_unpaid else []
+        leanings = Reading(translate("How members lean", language), "", stands=stands_on(Council(cards.game, cards.seat), motion))
+        caption = caption._replace(effects=(effects[0], *unpaid, *effects[1:]), reading=leanings)
     bearings = [] if outlook.instead else cards.goal_bearings(card.name, offer.name)
     return with_goals(caption, bearings, names, after=int(is_appeal or outlook.chance < 1.0))

@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from typing import Any
 
+from sim.game.briefs.wording import UNPAID
 from sim.game.cards.hand import DealtCard
 from sim.game.cards.hand import Offer as CardOffer
 from sim.game.core.goals import Goal
@@ -195,6 +196,8 @@ def answer(seen: Cards, name: str, answer: str) -> Description:
         notes.append(
             translate("{state} is likeliest to say no.", language, state=state_name(seen.game, outlook.prospect.against))
         )
+    if outlook.prospect is not None and outlook.prospect.motion is not None and outlook.prospect.motion.may_go_unpaid:
+        notes.append(translate(UNPAID, language))
     later = translate("Later: {text}", language, text=card.say(entry.later)) if entry.later is not None else ""
     return Description(" ".join(filter(None, (label, effects, *notes, later))), facts, f"{label} {later}".rstrip())
 

@@ -100,3 +100,10 @@ def test_a_vote_on_aid_warns_that_members_may_not_pay(invasion: str) -> None:
     while table.question.kind != VOTE:
         table.play(PASS)
     assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.matter.text
+
+
+def test_an_appeal_shows_how_members_lean_and_why_aid_is_less_likely(invasion: str) -> None:
+    question = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624, WINDOW_KINDS).question
+    aid, defence = (question.briefs[0].captions[f"asked-appeal:{one}"] for one in ("aid", "defence"))
+    assert "not pay" in aid.effects[1].text and "not pay" in question.move("asked-appeal:aid").text
+    assert "not pay" not in str(defence.effects) and {"RUS", "KAZ"} <= {*defence.reading.stands} and aid.reading.stands
