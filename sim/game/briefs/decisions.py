@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from sim.game.briefs import wording
 from sim.game.briefs.own_help import own_help_brief
 from sim.game.briefs.records import Brief, Caption, Effect
-from sim.game.briefs.votes import stands_on
+from sim.game.briefs.votes import other_war_words, stands_on
 from sim.game.session import Game
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
@@ -159,6 +159,7 @@ def _request(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
     verdicts = (row.verdict for row in votes if row.crisis == crisis and row.instrument in kinds.TROOPS)
     if next(verdicts, None) == kinds.ADOPTED_LIMITED:
         text += " " + translate("Not all members take part, so fewer share the burden.", language)
+    text = f"{text} {other_war_words(Council(game, str(decision.state)), crisis)}".strip()
     bound = "" if "no" in decision.options else translate("The charter binds you to send them.", language)
     return brief._replace(
         kicker=translate("Deployment", language), title=wording.crisis_title(game.space, names, crisis) or brief.title, text=text,

@@ -12,6 +12,8 @@ from sim.game.view.council import Council
 from sim.game.view.goal_effects import GoalEffects
 from sim.narration.clause_phrases import ALLOWED
 from sim.narration.names import sentence_case
+from sim.narration.script import narrated_wars
+from sim.narration.war_fronts import open_wars
 from sim.rules.compiler import call
 from sim.rules.judgement.terms import can_block
 from sim.rules.orders.prices import open_crisis_index, open_motion_index
@@ -49,6 +51,7 @@ def vote_brief(council: Council, serial: int) -> Brief:
         question += " " + translate(wording.UNPAID, language)
     is_on_troops = motion.claim is not None or kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS
     is_asked_to_go = is_on_troops and motion.target != council.seat
+    question = f"{question} {other_war_words(council, motion.crisis)}".strip() if is_asked_to_go else question
     return Brief(
         kicker, title or question, question if title else "",
         translate("Do you go?" if is_asked_to_go else "How do you vote?", language),
@@ -57,6 +60,17 @@ def vote_brief(council: Council, serial: int) -> Brief:
         stands_on(council, motion), (*_last_offer(council, serial),),
         motion.organisation, max(0, motion.crisis),
     )  # fmt: skip
+
+
+def other_war_words(council: Council, crisis: int) -> str:
+    """Return a sentence on the seat's wars other than a crisis, if they tie down a tenth of its army or more; else ""."""
+    game, names, world = council.game, council.game.names, council.game.space.world
+    seat, wars = names.state(council.seat), [parties for serial, parties in open_wars(world).items() if serial != crisis]
+    enemies = {one for parties in (*wars, *narrated_wars(game.scenario, names, world)) if seat in parties for one in parties}
+    if not enemies or (engaged := world.states["engaged"].item(seat)) < 0.1:
+        return ""
+    values = {"state": wording.states_words(names, *sorted(enemies - {seat})), "share": percent(round(engaged, 2))}
+    return translate("You are at war with {state}, and {share} of your army is tied down.", names.language, **values)
 
 
 def split_measures(text: str, language: str) -> tuple[str, str]:

@@ -107,3 +107,13 @@ def test_an_appeal_shows_how_members_lean_and_why_aid_is_less_likely(invasion: s
     aid, defence = (question.briefs[0].captions[f"asked-appeal:{one}"] for one in ("aid", "defence"))
     assert "not pay" in aid.effects[1].text and "not pay" in question.move("asked-appeal:aid").text
     assert "not pay" not in str(defence.effects) and {"RUS", "KAZ"} <= {*defence.reading.stands} and aid.reading.stands
+
+
+@pytest.mark.parametrize("seat", ["RUS", "KAZ"])
+def test_a_state_that_is_asked_for_troops_is_reminded_of_its_other_war(invasion: str, seat: str) -> None:
+    table = Table.start(invasion, seat, ADDED_CRISIS, 138152518, WINDOW_KINDS)
+    for answer in ("vote:yes", "send:all"):
+        while not table.question.move(answer):
+            table.play(PASS)
+        assert ("You are at war with Ukraine, and 70" in table.question.briefs[0].text) == (seat == "RUS")
+        table.play(answer)
