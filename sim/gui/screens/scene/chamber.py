@@ -123,14 +123,17 @@ class Chamber:
         """Return who sits with a state outside a session of this council: usually those `attending`.
 
         An outsider sits with its own alliance if that shares no member with this one, and never with an enemy's allies.
+        A government without territory sits with the union that it belongs to.
         """
         members, world = {*self.members}, self.space.world
         if state < 0 or state in members:
             return {*self.attending}
+        is_landless = not self.scenario.states[self.names.states[state]].territory
         for index, entry in enumerate(self.scenario.organisations.values()):
             seats = enumerate(world.seats["status"][index])
             own = {one for one, status in seats if status in kinds.BELONGING and world.states["present"][one]}
-            if entry.kind == "alliance" and world.organisations["present"][index] and state in own and own.isdisjoint(members):
+            fits = (entry.kind == "alliance" and own.isdisjoint(members)) or (entry.kind == "union" and is_landless)
+            if fits and world.organisations["present"][index] and state in own:
                 return own
         is_at_war = any(state in parties and not members.isdisjoint(parties) for parties in self.wars.values())
         return set() if is_at_war else {*self.attending}

@@ -14,6 +14,7 @@ from sim.game.turns.table import Table
 from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.flow.ending_briefs import calendar_brief
+from sim.gui.screens.play.prompts import prompt_of
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat
 from sim.gui.screens.watch.vote import roll_call_beat
@@ -117,3 +118,9 @@ def test_a_state_that_is_asked_for_troops_is_reminded_of_its_other_war(invasion:
             table.play(PASS)
         assert ("You are at war with Ukraine, and 70" in table.question.briefs[0].text) == (seat == "RUS")
         table.play(answer)
+
+
+def test_the_union_presidency_sits_with_the_unions_members() -> None:
+    table = Table.start("preserved-ussr", "UNI", "the-union-that-stayed", 1, WINDOW_KINDS)
+    seated = {seat.state for seat in prompt_of(table.game, table.question, "standard").pages[0].stage.seats}
+    assert seated == {"UNI", "RUS", "BLR", "KAZ", "KGZ", "TJK", "UZB", "TKM", "AZE"}
