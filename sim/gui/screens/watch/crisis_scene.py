@@ -2,6 +2,7 @@
 
 import numpy as np
 
+from sim.game.briefs.war_reports import rounded
 from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.story import Story
@@ -62,7 +63,21 @@ class CrisisScene:
         if not self.is_watched or slot < 0 or (aim := int(world.theatres["aim"][slot])) not in STAKES:
             return ()
         stake = translate("The lives of civilians") if call(theatre_is_pogrom, world, slot) else translate(STAKES[aim])
-        return (Block(translate("At stake"), stake, "danger"),)
+        return (Block(translate("At stake"), stake, "danger", self._garrison_words()),)
+
+    def _garrison_words(self) -> str:
+        """Return who commands the largest garrison that the scenario puts in the target under another state; "" without one."""
+        chamber, target = self.chamber, self.episode.target
+        firsts = (chamber.names.state(entry.commander) for entry in chamber.scenario.garrisons.values())
+        rows = zip(chamber.space.world.garrisons[["troops", "commander", "location"]].tolist(), firsts, strict=False)
+        there = [(troops, now, first) for (troops, now, host), first in rows if host == target != first and troops > 0.0]
+        if not there:
+            return ""
+        troops, now, first = max(there)
+        values = {"n": rounded(troops), "state": chamber.in_sentence(now), "former": chamber.in_sentence(first)}
+        if now == first:
+            return sentence_case(translate("{state} commands a garrison of {n:,.0f} there.", **values))
+        return translate("A garrison of {n:,.0f} there has passed from {former} to {state}.", **values)
 
     def _is_plain(self) -> bool:
         """Return whether what the title of the crisis's event presumes was false on its day."""

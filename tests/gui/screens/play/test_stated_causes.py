@@ -7,11 +7,13 @@ import pytest
 from gui.scene import blank_maps  # noqa: F401
 
 from sim.game.briefs.war_reports import rounded
+from sim.game.core.setup import Setup
 from sim.game.review.calendar_review import CalendarReview
 from sim.game.session import Game
 from sim.game.turns.questions import DECISION, PASS, VOTE, WINDOW_KINDS
 from sim.game.turns.table import Table
 from sim.game.view.council import Council
+from sim.game.watch.history import History
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.flow.ending_briefs import calendar_brief
 from sim.gui.screens.play.prompts import prompt_of
@@ -124,3 +126,10 @@ def test_the_union_presidency_sits_with_the_unions_members() -> None:
     table = Table.start("preserved-ussr", "UNI", "the-union-that-stayed", 1, WINDOW_KINDS)
     seated = {seat.state for seat in prompt_of(table.game, table.question, "standard").pages[0].stage.seats}
     assert seated == {"UNI", "RUS", "BLR", "KAZ", "KGZ", "TJK", "UZB", "TKM", "AZE"}
+
+
+def test_a_watched_crisis_says_who_commands_the_unions_garrison() -> None:
+    history = History(Setup("preserved-ussr", 722))
+    episode = next(one for one in history.episodes if history.names.states[one.target] == "TJK" and one.outcome is not None)
+    (stake,) = CrisisScene(history, episode, "standard").stakes
+    assert stake.detail == "A garrison of 9,000 there has passed from the Union presidency to Tajikistan."
