@@ -157,7 +157,7 @@ def read_fight(world: World, setting: Setting, slot: int, serial: int) -> FightD
     """Return the fight of a crisis from its row of the theatres. On the morning after its end, the places are as it left them."""
     theatre, sides, places = (table[slot].copy() for table in (world.theatres, world.theatre_sides, world.theatre_places))
     theatre["until"], theatre["ends"], sides["target"] = NEVER, words.RUNNING, sides["shown"]
-    forces = tuple(_forces(world, slot))
+    forces = tuple(forces_in(world, slot))
     if theatre["outcome"] != words.RUNNING:
         places["status"] = [call(final_status, world, slot, index) for index in range(words.PLACES)]
         places["gained"] *= places["status"] != words.HELD
@@ -174,7 +174,8 @@ def read_fight(world: World, setting: Setting, slot: int, serial: int) -> FightD
     return FightDay(today, theatre, sides, places, forces, help, answer, landing, answered, killed, (holder, challenger))
 
 
-def _forces(world: World, slot: int) -> Iterator[Force]:
+def forces_in(world: World, slot: int) -> Iterator[Force]:
+    """Yield the formations that are in a theatre."""
     today, is_front = world.now["day"][0], world.theatres["is_front"][slot]
     for row, unit in enumerate(world.formations[slot].copy()):
         men, sector = float(unit["men"] * (1.0 - unit["en_route"])), int(unit["stood"])

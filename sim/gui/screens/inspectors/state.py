@@ -4,6 +4,8 @@ from functools import partial
 
 import numpy as np
 
+from sim.game.battles.fight_day import forces_in
+from sim.game.briefs.war_reports import rounded
 from sim.gui.i18n import translate, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
@@ -19,6 +21,7 @@ from sim.gui.view_state import View
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
 from sim.rules.vocab.number_format import percent
+from sim.rules.vocab.theatre import RUNNING
 
 SHARES = ("stability", "readiness", "legitimacy", "reputation", "engaged", "outside_patron", "protest", "democracy")
 
@@ -79,6 +82,13 @@ def badges(view: View, code: str) -> list[tuple[str, str]]:
     ]
 
 
+def troops_in_fights(view: View, code: str) -> float:
+    """Return a state's troops in the theatres of all running fights."""
+    world, state = view.game.space.world, view.game.names.state(code)
+    slots = np.flatnonzero((world.theatres["crisis"] > 0) & (world.theatres["outcome"] == RUNNING)).tolist()
+    return sum(force.men for slot in slots for force in forces_in(world, slot) if force.owner == state)
+
+
 def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
     """Draw the state's and its membership's indicators, with tooltips and history."""
     c, snapshot = ui.colours, view.snapshot
@@ -107,6 +117,8 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
             continue  # hidden for other states, which have no card-game equivalent
         row = flow.fact(quantity_name(column), shown)
         point(ui, f"state.fact.{column}", row, column, shown)
+        if column == "active_military" and (fighting := troops_in_fights(view, code)) >= 1.0:
+            flow.words(translate("About {n:,.0f} are in the area of the fighting. Only those fight.", n=rounded(fighting)), 13)
     flow.rule()
     is_outside = kinds.SEAT_STATUSES[int(snapshot.seat("status", code))] in ("outside", "ended")
     name = translate_term(view.focus)

@@ -20,6 +20,8 @@ from sim.gui.screens.play.prompts import prompt_of
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat
 from sim.gui.screens.watch.vote import roll_call_beat
+from sim.gui.screenshot import render_screen
+from sim.gui.screenshot_games import ScreenshotRequest
 from sim.gui.settings import Settings
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
@@ -133,3 +135,11 @@ def test_a_watched_crisis_says_who_commands_the_unions_garrison() -> None:
     episode = next(one for one in history.episodes if history.names.states[one.target] == "TJK" and one.outcome is not None)
     (stake,) = CrisisScene(history, episode, "standard").stakes
     assert stake.detail == "A garrison of 9,000 there has passed from the Union presidency to Tajikistan."
+
+
+def test_a_states_panel_says_how_many_of_its_troops_are_fighting(invasion: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("sim.gui.screens.hud.map_layer.MapLayer.wait", lambda self: None)
+    for day, is_fighting in (("2023-04-20", False), ("2023-05-03", True)):
+        shown = render_screen(ScreenshotRequest(invasion, 3, day, panel="state:TJK"))
+        assert ("are in the area of the fighting" in " ".join(shown.ui.texts())) == is_fighting
+        shown.close()
