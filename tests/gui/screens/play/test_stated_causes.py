@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 from gui.scene import blank_maps  # noqa: F401
+from gui.stage import Stage
 
 from sim.game.briefs.war_reports import rounded
 from sim.game.core.setup import Setup
@@ -16,9 +17,10 @@ from sim.game.view.council import Council
 from sim.game.watch.history import History
 from sim.game.watch.played import PlayedStory
 from sim.gui.screens.flow.ending_briefs import calendar_brief
+from sim.gui.screens.play.motion import StillScreen
 from sim.gui.screens.play.prompts import prompt_of
 from sim.gui.screens.watch.crisis_scene import CrisisScene
-from sim.gui.screens.watch.fighting import fighting_beat
+from sim.gui.screens.watch.fighting import fighting_beat, mornings_of
 from sim.gui.screens.watch.vote import roll_call_beat
 from sim.gui.screenshot import render_screen
 from sim.gui.screenshot_games import ScreenshotRequest
@@ -143,3 +145,15 @@ def test_a_states_panel_says_how_many_of_its_troops_are_fighting(invasion: str, 
         shown = render_screen(ScreenshotRequest(invasion, 3, day, panel="state:TJK"))
         assert ("are in the area of the fighting" in " ".join(shown.ui.texts())) == is_fighting
         shown.close()
+
+
+def test_the_tags_of_two_sides_stay_on_their_own_sides_of_the_line(vetoed: CrisisScene) -> None:
+    first = mornings_of(vetoed.history, vetoed.episode).start
+    scene = fighting_beat(vetoed, first, first + 4, "ARM").stage
+    stage = Stage(lambda app: StillScreen(app, scene, "", ""), (1280, 720), reduced_motion=True)
+    for day in scene.war.days:
+        stage.app.top.stage = scene._replace(war=scene.war._replace(days=(day,), pace=(1.0,), captions=("",)))
+        stage.step(count=2)
+        holder, invader = (stage.note(f"war.unit.{one.row}").box.centre[0] for one in day.forces if one.sector == 2)
+        assert holder < invader  # Kapan is attacked from the east
+    stage.app.close()

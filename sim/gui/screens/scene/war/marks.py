@@ -200,7 +200,7 @@ class WarMarks:
         toward = self.roads.heading(first.sector) * (-26.0 if first.side == words.CHALLENGER else 26.0)
         wide = ui.text_width(_count(group), 16, "bold") + 18.0 + FLAG * len(_flags_of(war, day, group))
         others = sorted(self._towns.values(), key=lambda town: np.hypot(*(town - at)))[1:]
-        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 7.0, toward, others)
+        box = self._room.beside(first.row, at, (wide, TAG), RADIUS + 7.0, toward, others, day.is_front)
         ui.lines([at.tolist(), Box(*_xy(at), 0.0, 0.0).within(box).centre], tone, 1.5)
         ui.circle(*_xy(at), 4.0, tone)
         return box

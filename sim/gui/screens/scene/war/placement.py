@@ -15,6 +15,8 @@ ON_ROAD, ON_ARROW, MOVED = 14.0, 40.0, 16.0
 """What it costs a box to cover a road or an arrow, and to change its side, in pixels of distance from its point."""
 MISLEADING = 60.0
 """What it costs a box to be nearer to another town than to its own point."""
+WRONG_SIDE = 200.0
+"""What it costs the tag of a force to be on its enemy's side of the line."""
 ASIDE = 100.0
 """How far the name of a country keeps from roads and towns if it can, to leave room for the tags."""
 
@@ -48,10 +50,12 @@ class Placement:
         gap: float,
         toward: np.ndarray,
         others: Sequence[np.ndarray] = (),
+        is_sided: bool = False,
     ) -> Box:
         """Return and reserve a box near a point, if possible `toward` a direction and on the side that its `key` last had.
 
-        It avoids being nearer to one of some `others`, to which it would seem to belong.
+        It avoids being nearer to one of some `others`, to which it would seem to belong. If it `is_sided`, it goes against
+        that direction only where nothing else is free.
         """
         half, free = np.array(size) / 2, self.free
         corners = at + (WAYS - 1.0) * half + HEADINGS * (gap + GAPS)[:, None]
@@ -65,6 +69,7 @@ class Placement:
         covered = area[:, taken:].sum(axis=1)
         cost = covered + COVERED * (covered > 0.0) + GAPS + 6.0 * np.abs(WAYS[:, 1]) - HEADINGS @ toward
         cost += ON_ROAD * area[:, :roads].any(axis=1) + ON_ARROW * area[:, roads:taken].any(axis=1)
+        cost += WRONG_SIDE * is_sided * (HEADINGS @ toward < 0.0)
         if others:
             apart = np.hypot(*np.maximum(0.0, np.abs((corners + half)[:, None] - np.array([at, *others])) - half).T)
             cost += MISLEADING * (apart.argmin(axis=0) > 0)
