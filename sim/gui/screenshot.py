@@ -24,6 +24,7 @@ from sim.gui.screens.flow.playing import play_screen
 from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screens.flow.watching import WatchExits, load_history
 from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.screen import WatchScreen
@@ -200,15 +201,18 @@ def show_game(app: App, wanted: ScreenshotRequest, about: str) -> None:
             return
     game = game_of(wanted)
     if not wanted.name and Schedule(game, WINDOW_KINDS).next() is not None:
+        day = game.day
         with_question(app, game)
-        return
+        if game.day == day:
+            return
+        game = game_of(wanted)  # what was waiting needed no answer, so the first game has run on to a later question
     screen = GameScreen(app, game)
     open_place(screen, wanted.name, about)
     if (turn := screen.view.asked) is not None and turn.seat and screen.view.schedule.decision_of(turn) is not None:
         screen.close()
         with_question(app, game, turn)
         return
-    app.push(screen)
+    app.replace(screen)
     app.settle(4)
     settle_forecasts(app, screen.view)
     screen.ground.wait()
@@ -273,6 +277,11 @@ def render_screen(wanted: ScreenshotRequest) -> App:
     SHOTS[name or "none"](app, wanted, about)
     app.settle(6)
     return app
+
+
+def question_day(app: App) -> date | None:
+    """Return the day to which a game has run on for its next question; None on any other screen."""
+    return app.top.game.today if isinstance(app.top, PlayScreen) else None
 
 
 def write(app: App, path: Path) -> None:

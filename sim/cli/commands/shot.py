@@ -31,7 +31,7 @@ def command(
     """Render a game screen on a given date, from a saved game or from a new game without orders."""
     preload_rules()
     from sim.gui.app import NoDisplayError
-    from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, render_screen
+    from sim.gui.screenshot import CARDS, PLACES, ScreenshotRequest, question_day, render_screen
 
     if panel == "help":
         print_notice("panels: " + ", ".join(PLACES))
@@ -55,6 +55,8 @@ def command(
     except (NoDisplayError, ValueError) as error:
         print_notice(f"error: {error}")
         return FAULT
+    if day is not None and (shown := question_day(app)) is not None and shown.isoformat() != day:
+        print_notice(f"note: no question is open on {day}; this is the next one, on {shown}")
     if text:
         show(app.ui.dump())
     if out is not None:

@@ -6,7 +6,9 @@ from datetime import date
 import pytest
 from gui.scene import blank_maps  # noqa: F401
 from gui.stage import Stage
+from typer.testing import CliRunner
 
+from sim.cli.app import app
 from sim.game.briefs.war_reports import rounded
 from sim.game.core.setup import Setup
 from sim.game.review.calendar_review import CalendarReview
@@ -157,3 +159,12 @@ def test_the_tags_of_two_sides_stay_on_their_own_sides_of_the_line(vetoed: Crisi
         holder, invader = (stage.note(f"war.unit.{one.row}").box.centre[0] for one in day.forces if one.sector == 2)
         assert holder < invader  # Kapan is attacked from the east
     stage.app.close()
+
+
+@pytest.mark.parametrize(("panel", "words"), [("", "22 May 2023"), ("table", "no question is open on 2023-05-22")])
+def test_a_shot_shows_the_requested_day_or_says_that_it_does_not(
+    invasion: str, panel: str, words: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sim.gui.screens.hud.map_layer.MapLayer.wait", lambda self: None)
+    options = ["--seed", "3", "--as", "TJK", "--day", "2023-05-22", "--panel", panel, "--text"]
+    assert words in CliRunner().invoke(app, ["shot", invasion, *options]).output
