@@ -112,8 +112,10 @@ class Briefing(Loading[Game]):
         """Draw the story, the announced crisis, the rules and the score of a calendar of appeals."""
         c, start = ui.colours, self.start
         line, departures = localised_name(start.mark.line), localised_name(start.departures)
-        ui.text(page.x, page.y + 90, line, ui.fitting(line, 23, page.w, "medium"), c.gold, "medium", most=page.w)
-        ui.paragraph(Box(page.x, page.y + 134, page.w * 0.84, 100), story_text(start.mark), 19, c.text)
+        ui.panel(story := page._replace(y=page.y + 96, h=144), 8)
+        story, text = story.inset(16, 10), story_text(start.mark)
+        ui.text(story.x, story.y, line, ui.fitting(line, 23, story.w, "medium"), c.gold, "medium", most=story.w)
+        draw_text(ui, story._replace(y=story.y + 38, h=story.h - 34), text, size_within(ui, text, story.w, 3, 19), c.text)
         alarm = page._replace(y=page.y + 254, h=54)
         ui.box(alarm, mix_colours(c.panel, c.danger, 0.16), 8, c.danger)
         ui.icon("siren", alarm.x + 16, alarm.y + 14, 26, c.bad)
@@ -122,8 +124,8 @@ class Briefing(Loading[Game]):
         rules = page._replace(y=alarm.bottom + 18, h=116)
         for rule, part in zip(shown := rules_of(start), rules.columns(len(shown), GAP), strict=True):
             self.draw_rule(ui, *rule, part)
-        self.draw_score(ui, page._replace(y=rules.bottom + 12, h=84))
-        draw_text(ui, page._replace(y=rules.bottom + 106, h=70), departures, size_within(ui, departures, page.w, 3, 16), c.second)
+        self.draw_score(ui, page._replace(y=rules.bottom + 12, h=94))
+        draw_text(ui, page._replace(y=rules.bottom + 112, h=64), departures, size_within(ui, departures, page.w, 3, 16), c.second)
 
     def draw_rule(self, ui: Ui, icon: str, title: str, text: str, box: Box) -> None:
         """Draw one rule."""

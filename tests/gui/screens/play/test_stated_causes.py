@@ -18,7 +18,11 @@ from sim.game.turns.table import Table
 from sim.game.view.council import Council
 from sim.game.watch.history import History
 from sim.game.watch.played import PlayedStory
+from sim.gui.kit.boxes import Box
+from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.ending_briefs import calendar_brief
+from sim.gui.screens.flow.featured_starts import featured_starts
+from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.play.motion import StillScreen
 from sim.gui.screens.play.prompts import prompt_of
 from sim.gui.screens.watch.crisis_scene import CrisisScene
@@ -168,3 +172,16 @@ def test_a_shot_shows_the_requested_day_or_says_that_it_does_not(
     monkeypatch.setattr("sim.gui.screens.hud.map_layer.MapLayer.wait", lambda self: None)
     options = ["--seed", "3", "--as", "TJK", "--day", "2023-05-22", "--panel", panel, "--text"]
     assert words in CliRunner().invoke(app, ["shot", invasion, *options]).output
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+def test_a_briefings_texts_are_well_inside_their_panels(language: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Loading, "_work", lambda _: None)
+    panels: list[Box] = []
+    monkeypatch.setattr("sim.gui.kit.core.Ui.panel", lambda ui, box, *_: panels.append(box))
+    for start in featured_starts():
+        stage = Stage(lambda app, start=start: Briefing(app, start), (1280, 720), language=language)
+        texts = [note for note in stage.ui.notes if note.kind == "text"][2:]  # the titles are meant to lie on the picture
+        for note in (note for note in texts if note.box.y < 260 or 470 < note.box.y < 570):
+            assert any(note.box.within(panel.inset(4.0)) == note.box for panel in panels), note.text
+        stage.app.close()
