@@ -52,8 +52,8 @@ def campaign_brief(game: Game, seat: str) -> Brief:
     came = {sender: years for (sender, host), years in arrived.items() if host == seat}
     helped = {host: years for (sender, host), years in arrived.items() if sender == seat}
     readings = [
-        _troops_reading(translate("Allies that came for you"), came),
-        _troops_reading(translate("Allies that you came for"), helped),
+        _troops_reading(translate("Allies that came for you"), came, translate("Nobody")),
+        _troops_reading(translate("Allies that you came for"), helped, translate("Nobody", context="helped")),
     ]
     if goals:
         count = translate("{n} of {all}", n=sum(goal.is_won for goal in goals), all=len(goals))
@@ -76,9 +76,9 @@ def _dated_title(game: Game, goal: Goal) -> str:
     return f"{title} ({format_month(goal.decided, True)})"
 
 
-def _troops_reading(heading: str, years: dict[str, set[int]]) -> Reading:
+def _troops_reading(heading: str, years: dict[str, set[int]], nobody: str) -> Reading:
     stands = {state: Stand(", ".join(map(str, sorted(years[state]))), "check", "good") for state in years}
-    return Reading(heading, "" if stands else translate("Nobody"), "second", stands=stands)
+    return Reading(heading, "" if stands else nobody, "second", stands=stands)
 
 
 def _stand_after(theirs: int, yours: int) -> Stand:

@@ -20,7 +20,7 @@ from sim.game.watch.history import History
 from sim.game.watch.played import PlayedStory
 from sim.gui.kit.boxes import Box
 from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.ending_briefs import calendar_brief
+from sim.gui.screens.flow.ending_briefs import calendar_brief, campaign_brief
 from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.play.motion import StillScreen
@@ -185,3 +185,10 @@ def test_a_briefings_texts_are_well_inside_their_panels(language: str, monkeypat
         for note in (note for note in texts if note.box.y < 260 or 470 < note.box.y < 570):
             assert any(note.box.within(panel.inset(4.0)) == note.box for panel in panels), note.text
         stage.app.close()
+
+
+def test_an_ending_without_help_given_is_grammatical_in_russian(invasion: str) -> None:
+    stage = Stage(language="ru")
+    came, helped, *_ = campaign_brief(Game.start(invasion, 1, {"TJK": "person"}), "TJK").readings
+    assert (came[:2], helped[:2]) == (("Кто пришёл вам на помощь", "Никто"), ("Кому вы пришли на помощь", "Никому"))
+    stage.app.close()
