@@ -21,11 +21,11 @@ KINDS = {
     kinds.DECISION_KINDS[kind]: kind
     for kind in (
         kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.ATTACK, kinds.DEAL, kinds.KEEP,
-        kinds.CHANGE_MEMBERSHIP, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE, kinds.OWN_HELP,
+        kinds.CHANGE_MEMBERSHIP, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE, kinds.OWN_HELP, kinds.PRICE,
     )
 }  # fmt: skip
 """The kinds of decision that an agent can be asked, by name."""
-OPT_IN = ("own_help",)
+OPT_IN = ("own_help", "price")
 """The kinds that an agent is asked only if it names them in `decides`, so that one written before them behaves as it did."""
 OTHERWISE = {kinds.VOTE: kinds.NO, kinds.ESCALATE: kinds.STAND_DOWN, kinds.CHANGE_MEMBERSHIP: kinds.STAY}
 """The option that has the remaining probability, where it is not the first."""
@@ -39,6 +39,7 @@ class Circumstances(NamedTuple):
     other: str | None
     event: str | None
     relief: Relief | None = None
+    price: float | None = None
 
 
 def circumstances(space: StateBuffer, names: Names, question: Question) -> Circumstances:
@@ -51,18 +52,19 @@ def circumstances(space: StateBuffer, names: Names, question: Question) -> Circu
         serial, other = int(row["crisis"]), int(row["host"])
     elif kind == kinds.CONSENT and question.organisation < 0:
         other = int(world.bases["holder"][subject])
-    elif kind in (kinds.APPEAL, kinds.CONSENT, kinds.ESCALATE, kinds.OWN_HELP):
+    elif kind in (kinds.APPEAL, kinds.CONSENT, kinds.ESCALATE, kinds.OWN_HELP, kinds.PRICE):
         serial = subject
     elif kind in (kinds.CHOOSE, kinds.ATTACK):
         event = subject if kind == kinds.CHOOSE else subject - 1
-    crisis = None
+    crisis, price = None, None
     if serial and (row := _row(world.crises, serial)) is not None:
         crisis, event = crisis_from_row(row, names), int(row["event"])
+        price = float(row["price"]) if kind == kinds.PRICE else None
         if kind in (kinds.APPEAL, kinds.ESCALATE):
             other = int(row["aggressor" if kind == kinds.APPEAL else "target"])
     relief = read_relief(world, serial) if kind == kinds.ESCALATE and question.organisation >= 0 else None
     ids = names.states[other] if other >= 0 else None, names.events[event] if event >= 0 else None
-    return Circumstances(motion, crisis, *ids, relief)
+    return Circumstances(motion, crisis, *ids, relief, price)
 
 
 def _row(table: np.ndarray, serial: int) -> np.record | None:
@@ -79,12 +81,14 @@ class Decision:
         date: Today.
         organisation: The id of the organisation concerned, or None.
         other: The id of the other state concerned, or None: the subject of a motion, the host of a force, the target of an
-            attack or escalation, the aggressor in an appeal, the holder of a base or the other party to a deal.
+            attack or escalation, the aggressor in an appeal, the holder of a base, the ally that asks a price, or the
+            other party to a deal.
         motion: The motion of a vote, else None.
         crisis: The crisis behind the decision, or None.
         event: The id of the scripted event behind it, or None.
         relief: If `escalate` is the reaction to a council's answer, the allied troops that the attacker faces; else None.
-        value: For `contribute`, the troops that are requested; for `own_help`, those that would go.
+        price: For `price`, the dependence on the other state that a yes adds, from 0 to 1; else None.
+        value: For `contribute`, the troops that are requested; for `own_help` and `price`, those that would fight.
         subject: The serial of its motion, crisis, force or deal, as `AllianceModel.order` takes it.
     """
 
@@ -95,7 +99,7 @@ class Decision:
         self.state = names.states[question.state]
         self.date = datetime.date.fromordinal(day)
         self.organisation = names.organisations[question.organisation] if question.organisation >= 0 else None
-        self.motion, self.crisis, self.other, self.event, self.relief = about
+        self.motion, self.crisis, self.other, self.event, self.relief, self.price = about
         self.subject, self.value = question.subject, question.value
 
     @cached_property

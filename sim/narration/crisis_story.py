@@ -11,7 +11,7 @@ from sim.narration.matters import Matter
 from sim.narration.motions import describe_motion
 from sim.narration.names import date_text, sentence_case
 from sim.narration.rulings import article_of, reasons, verdict_words
-from sim.narration.short_chronicle import OF_A_CRISIS
+from sim.narration.short_chronicle import OF_A_CRISIS, OF_A_PRICE
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
@@ -19,8 +19,8 @@ from sim.scenario.start import Start
 
 WIDTH = 80
 INDENT = " " * len("2022-09-12  ")
-OF_OWN_HELP = (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_TROOPS_RETURNED, kinds.E_OWN_HELP_REFUSED)
-OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, *CAPTURES, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW)
+OF_OWN_HELP = (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_TROOPS_RETURNED, kinds.E_OWN_HELP_REFUSED, *OF_A_PRICE)
+OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, *CAPTURES, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW, kinds.E_REFUSED_AGAIN)
 OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_GONE)
 
 

@@ -60,6 +60,8 @@ CRISES = RUN | {
     "best_response": Column("", "the strongest measure that any organisation took"),
     "troops_arrived": Column("", "a force in `deployments` arrived for this crisis, from any organisation"),
     "own_help_arrived": Column("", "troops arrived that an alliance's leading power sent on its own"),
+    "help_bought": Column("", "the target paid a price in independence for a leading power's own troops"),
+    "price_paid": Column("index", "the dependence that the target took on for such troops, or for the lifting of caveats"),
     "reaction": Column(
         "", "the attacker's last reaction to an answer on troops: withdrew, held or pressed_on; null if it had none"
     ),

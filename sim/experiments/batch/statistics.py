@@ -163,4 +163,5 @@ STATISTICS: tuple[Statistic, ...] = (
     _count("peacekeepers_deployed", "arrivals of peacekeepers", arrivals_of(kinds.PEACEKEEPERS)),
     _count("rapid_force_served", "arrivals of the rapid reaction force, also in collective defence", counts.rapid_force_arrivals),
     _count("own_help", "arrivals of a patron's own troops, in any alliance", counts.own_help_arrivals),
+    _count("help_bought", "wars in which a state paid for a patron's own troops", counts.help_bought),
 )

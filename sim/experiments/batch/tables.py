@@ -98,6 +98,8 @@ def crises(lived: RunResults, ids: Names) -> pl.DataFrame:
         "best_response": words(found.best_response, kinds.INSTRUMENTS),
         "troops_arrived": plain(found.troops_arrived),
         "own_help_arrived": plain(found.own_help_arrived),
+        "help_bought": plain(rows["bought"] == 1),
+        "price_paid": plain(rows["price"]),
         "reaction": words(rows["reaction"], REACTIONS, none=kinds.NO_ESCALATION),
         "ended": dates(rows["ended"]),
         "outcome": words(rows["outcome"], theatre.OUTCOMES),

@@ -10,10 +10,8 @@ from sim.rules.fights.losses import KILLED
 from sim.rules.fights.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, REACHED, RELIEVED, SEEN
 from sim.rules.vocab import theatre as words
 
-NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.15, 10.0
-"""The least differences that make a choice: in a chance or a share of the ground, and in deaths, as a share and as a number."""
-NOTICED_SECURITY = 0.03
-"""The same in a calendar's security: it is a point of the score."""
+NOTICED, NOTICED_GROUND, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.03, 0.15, 10.0
+"""The least differences that make a choice: in a chance, in a share of the ground, and in deaths as a share and as a number."""
 NEARLY_ALL = 0.75
 
 
@@ -27,8 +25,9 @@ class PlanOutlook:
         deepest: For each sector, the median of the challenger's furthest advance.
         whole, ousted: The chances that the holder loses neither land nor power, and that its leader falls.
         ground: The share of the stake that the holder is expected to keep. A place that is lost and won back counts half.
-        security: The mean factor on the holder's security, if it follows a calendar.
+        security: The mean factor on the holder's security, if it has gauges.
         stops: The chance that the fighting stops with the next turn, which holds the talks.
+        ceded, is_whole_at_peace: If it does, the places that probably stay lost, and whether all land probably returns.
         dead: The mean deaths still to come: of the seat's soldiers or, where `counts_all_dead`, of everybody.
     """
 
@@ -47,11 +46,14 @@ class PlanOutlook:
         stake = fight.places["worth"] * fight.places["wanted"]
         self.ground = 1.0 - float(stake @ (self.falls + self.stays_lost)) / (2.0 * float(stake.sum()) or 1.0)
         self.security = float(columns["security"].mean())
-        self.whole = float(np.isin(columns["outcome"], (words.HELD_OUT, words.SETTLED)).mean())
-        self.ousted, self.kept = float(columns["ousted"].mean()), float(columns["kept"].mean())
+        is_whole = np.isin(columns["outcome"], (words.HELD_OUT, words.SETTLED))
+        self.whole, self.ousted = float(is_whole.mean()), float(columns["ousted"].mean())
         is_soon = columns["days"] <= fight.theatre["next_turn"] - fight.day + 1
         is_soon = is_soon if fight.is_front else columns["turns"] <= fight.theatre["turn"] + 1
-        self.stops = float((is_soon & (columns["outcome"] != words.RUNNING)).mean())
+        is_stopped = is_soon & (columns["outcome"] != words.RUNNING)
+        self.stops = float(is_stopped.mean())
+        self.ceded = [place for place in fight.towns if 2 * is_left_lost[is_stopped, place].sum() > is_stopped.sum()]
+        self.is_whole_at_peace = bool(2 * (is_whole & is_stopped).sum() > is_stopped.sum())
         lost = [np.maximum(0.0, seen[:, GUESTS_LOST + row - words.FIRST[2]] - so_far) for row, so_far in guests_lost.items()]
         self.counts_all_dead = not lost and fight.theatre["aim"] in (words.RAID, words.PROTEST)
         self.dead = float(
@@ -63,12 +65,7 @@ class PlanOutlook:
             self.relieved_in = 0  # they are only moving from one post to another
 
     def gains_over(self, other: "PlanOutlook", side: int) -> bool:
-        """Return whether a side would notice that this outlook is better than another in ground, in office or in lives."""
-        return self.wins_more_than(other, side) or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)
-
-    def wins_more_than(self, other: "PlanOutlook", side: int) -> bool:
-        """Return whether it is noticeably better at any place, in office or in security."""
-        mine, theirs = (np.array([*-one.falls, *-one.stays_lost, one.whole, -one.ousted, one.kept]) for one in (self, other))
-        gain = float((mine - theirs if side == words.HOLDER else theirs - mine).max())
-        is_safer = side == words.HOLDER and self.security - other.security >= NOTICED_SECURITY
-        return gain >= NOTICED or is_safer
+        """Return whether a side would notice that this outlook is better than another in ground, in power or in lives."""
+        sign = 1.0 if side == words.HOLDER else -1.0
+        keeps_more = sign * (self.ground - other.ground) >= NOTICED_GROUND or sign * (other.ousted - self.ousted) >= NOTICED
+        return keeps_more or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)

@@ -1,29 +1,25 @@
 """The moments of a fight at which its government is asked for a decision."""
 
+from collections.abc import Iterable
 from typing import Any, Literal, NamedTuple
 
 from sim.game.battles.battle import days_of_commands, pending_commands
+from sim.game.battles.calls import call_of
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.core.standing_orders import given
 from sim.game.session import Game
 from sim.rules.compiler import call
-from sim.rules.fights.axes import TOWN_KM
 from sim.rules.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
-from sim.rules.vocab.calendar import NEVER, WEEK
+from sim.rules.vocab.calendar import WEEK
 from sim.rules.world.crises.appeals import is_before_council
 
-Kind = Literal[
-    "opening", "terms", "fell", "answer", "landed", "relieved", "besieged", "streets", "turned", "retaken", "lull", "rejected",
-    "orders",
-]  # fmt: skip
-MOST, MOST_MINOR, PAUSE = 6, 4, 3
-"""The decisions in one fight, those after which only grave news asks again, and the least days between two."""
-MOST_AS_ALLY = 3
-"""An ally has the same few answers at every turning point, so it is asked less often."""
-NOTICED_KM = 1.0
-"""The ground that the holder regains in a day when the tide has turned."""
+Kind = Literal["opening", "orders", "price", "appeal", "terms", "rejected", "answer", "fell", "besieged", "lull", "goes_on"]
+OF_THE_STAFF = ("opening", "orders")
+"""The kinds at which the General Staff asks where to stand. At all others, a government asks what to pay."""
+MOST, MOST_AS_ALLY, PAUSE = 5, 2, 3
+"""The decisions of a party and of an ally in one fight, besides offers, and the least days between two."""
 
 
 class TurningPoint(NamedTuple):
@@ -52,28 +48,28 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
     slot, state = theatre_of(game.space, serial), game.names.state(seat)
     fight, side = read_fight(game.space.world, game.setting, slot, serial), side_of(game.space, slot, state)
     own = [one.row for one in fight.forces if one.row in commands_of(game.space, slot, state) and one.owner == state]
+    if (decision := call_of(game, seat, serial)) is not None and not _is_lesson(game):
+        return TurningPoint("price" if decision.kind == "price" else "appeal", _most_valuable(fight, fight.lost - lost))
     if side >= 0 and is_offered_terms(game, serial, side) and _is_offer_new(game, seat, serial, since):
         return TurningPoint("terms")
     if side < 0 and not own:
         return None
-    if since == 0:
-        return TurningPoint("landed" if side < 0 else "opening" if fight.theatre["turn"] <= 1 else "orders")
+    if since == 0 and side >= 0:
+        return TurningPoint("opening")
     is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
-    is_awaited = is_mustering or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
     if (
         decided >= (1 if _is_lesson(game) else MOST if side >= 0 else MOST_AS_ALLY)
         or game.day < since + (PAUSE if side >= 0 else WEEK)
-        or is_awaited
+        or is_mustering
+        or (game.day < since + WEEK and call(is_before_council, game.space.world, serial))
     ):
         return None
-    news = _news(fight, since, lost, side >= 0)
+    news = _news(fight, since or int(fight.theatre["opened"]), lost, side >= 0)
     if side >= 0 and given(game, serial, seat)[-1:] == ["talks"] and fight.is_front:
         is_answered = fight.theatre["held_fire"] >> side & 1 and since == max(days_of_commands(game, serial, seat))
-        if is_answered and not fight.theatre["offer"] and (news is None or news.kind in ("besieged", "streets", "lull")):
+        if is_answered and not fight.theatre["offer"] and (news is None or news.kind in ("besieged", "lull")):
             return TurningPoint("rejected")
-    is_major = news is not None and news.place in (fight.theatre["objective"], fight.places["worth"].argmax())
-    is_grave = news is not None and (news.kind in ("answer", "landed", "relieved", "lull") or (is_major and news.place >= 0))
-    return news if is_grave or decided < MOST_MINOR else None
+    return news
 
 
 def _is_lesson(game: Game) -> bool:
@@ -101,39 +97,19 @@ def _given_up(fight: FightDay) -> set[int]:
     return {town for town in fight.towns if is_ordered and worth[town] < 0.5 * worth[rally]}
 
 
-def _relieved_on(fight: FightDay) -> int:
-    """Return the day on which the contingents that are complete make up most of the help, or `NEVER`."""
-    sent, there = sum(one.troops for one in fight.help), 0.0
-    for one in sorted(fight.help, key=lambda one: one.complete):
-        if (there := there + one.troops) > 0.5 * sent:
-            return one.complete
-    return NEVER
+def _most_valuable(fight: FightDay, places: Iterable[int]) -> int:
+    return max(places, key=lambda index: fight.places["worth"][index], default=-1)
 
 
 def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> TurningPoint | None:
-    def most_valuable(places: frozenset[int]) -> int:
-        return max(places, key=lambda index: fight.places["worth"][index])
-
-    towns = sorted({*fight.towns} - _given_up(fight), key=lambda index: -fight.places["worth"][index])
+    towns = {*fight.towns} - _given_up(fight)
     if is_party and fight.theatre["answered"] >= since:
         return TurningPoint("answer")
-    if fallen := (fight.lost - lost) & {*towns}:
-        return TurningPoint("fell", most_valuable(fallen))
-    if is_party and since < fight.lands <= fight.day:
-        return TurningPoint("landed")
-    if fight.is_front and since < _relieved_on(fight) <= fight.day:
-        return TurningPoint("relieved")
-    for index in towns if fight.is_front else ():
-        km, gained = fight.km_to_town(index), fight.places["advance"][index]
-        if index not in fight.lost and -gained < km <= 0.0:
-            return TurningPoint("besieged", index)
-        if index not in fight.lost and -gained < km + 0.5 * TOWN_KM <= 0.0:
-            return TurningPoint("streets", index)
-    if lost - fight.lost:
-        return TurningPoint("retaken", most_valuable(lost - fight.lost))
-    advances = fight.places["advance"]
-    if fight.is_front and advances.max() <= 0.0 and advances.sum() <= -NOTICED_KM and fight.day >= since + WEEK:
-        return TurningPoint("turned")
-    if fight.is_front:
-        return TurningPoint("lull") if since < fight.theatre["moved_on"] + WEEK <= fight.day else None
-    return TurningPoint("orders") if fight.day >= since + max(WEEK, since - int(fight.theatre["opened"])) else None
+    if fallen := (fight.lost - lost) & towns:
+        return TurningPoint("fell", _most_valuable(fight, fallen))
+    if not fight.is_front:
+        return TurningPoint("goes_on") if fight.day >= since + max(WEEK, since - int(fight.theatre["opened"])) else None
+    reached = (one for one in towns - fight.lost if -fight.places["advance"][one] < fight.km_to_town(one) <= 0.0)
+    if is_party and (town := _most_valuable(fight, reached)) >= 0:
+        return TurningPoint("besieged", town)
+    return TurningPoint("lull") if since < fight.theatre["moved_on"] + WEEK <= fight.day else None

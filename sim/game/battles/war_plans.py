@@ -1,31 +1,42 @@
 """The answers at a turning point of a fight. Each is a few ordinary commands, with their price and their forecast."""
 
 from collections.abc import Iterator
-from functools import cached_property, partial
+from functools import cached_property
 from typing import Literal, NamedTuple
 
+from sim.game.ai.appeal_preview import prospect
+from sim.game.ai.vote_prediction import Rehearsal
 from sim.game.battles.battle import battle_of
+from sim.game.battles.calls import call_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
-from sim.game.battles.turning_points import TurningPoint, is_offered_terms
+from sim.game.battles.turning_points import OF_THE_STAFF, TurningPoint, is_offered_terms
 from sim.game.core.command_prices import CommandPrice, price_of_commands
-from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER, given
+from sim.game.core.standing_orders import HANDED_OVER, TAKEN_OVER
+from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.rules.compiler import call
-from sim.rules.fights.axes import entry_of, flank_line, main_line
+from sim.rules.fights.axes import flank_line, main_line
 from sim.rules.fights.commands import obey
 from sim.rules.fights.front.plans import choose_rally
 from sim.rules.fights.front.staff import direct_troops
 from sim.rules.fights.turn import days_of
+from sim.rules.judgement.request import troops_to_seek
 from sim.rules.orders.edits import Refusal
 from sim.rules.orders.order import Order
+from sim.rules.orders.prices import open_crisis_index
+from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
-from sim.rules.vocab.calendar import NEVER, WEEK
+from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.calendars import is_announced
 
-Kind = Literal["hold", "fall_back", "attack", "guard", "carry_on", "reserves", "offer", "accept", "forward", "rear", "home"]
+Kind = Literal[
+    "hold", "fall_back", "attack", "guard", "carry_on", "pay", "appeal", "reserves", "offer", "accept", "wait", "stay", "home"
+]  # fmt: skip
 MOST_PLANS, CALL_UP = 3, 0.25
 """The answers to one question, and the reservists of one call-up as a share of the troops with which a side began."""
+LEAST_PRICE = 0.5
+"""The points from which a price counts."""
 
 
 class Plan(NamedTuple):
@@ -53,6 +64,7 @@ class WarPlans:
         line: The place for which the main battle is fought.
         flank: That of the battle on a second axis, or else `line`.
         own: The seat's own forces that take orders, largest first.
+        call: Its decision on a patron's price or a second appeal, if that is the question.
     """
 
     def __init__(self, game: Game, seat: str, serial: int, point: TurningPoint) -> None:
@@ -65,26 +77,62 @@ class WarPlans:
         self.line = int(call(main_line, battle.space.world, battle.slot)) if battle.is_front else self._contested_place()
         self.flank = int(call(flank_line, battle.space.world, battle.slot, self.line)) if battle.is_front else self.line
         self._is_offered = battle.is_party and is_offered_terms(game, serial, battle.side)
+        self.call = call_of(game, seat, serial) if point.kind in ("price", "appeal") else None
         self._outlooks: dict[Plan, PlanOutlook] = {}
+        self._prices: dict[Plan, CommandPrice] = {}
+
+    @property
+    def is_of_staff(self) -> bool:
+        """Whether the General Staff asks where to stand. Otherwise a government asks what to pay."""
+        return self.battle.is_party and self.point.kind in OF_THE_STAFF
 
     @cached_property
     def plans(self) -> tuple[Plan, ...]:
-        """The answers, of which no two are expected to end alike. A single one leaves nothing to decide."""
+        """The answers, each of which beats every other on some count. A single one leaves nothing to decide."""
+        candidates = (
+            self._staff_plans() if self.is_of_staff else self._party_plans() if self.battle.is_party else self._ally_plans()
+        )
         plans: list[Plan] = []
-        for plan in filter(self._is_legal, self._party_plans() if self.battle.is_party else self._ally_plans()):
-            if len(plans) < MOST_PLANS and all(self._is_alternative(plan, other) for other in plans):
-                plans.append(plan)
-        return tuple(plans)
+        for plan in filter(self._is_legal, candidates):
+            if all(self.beats(plan, other) for other in plans):
+                plans = [*(other for other in plans if self.beats(other, plan)), plan]
+        free = [plan for plan in plans if plan.kind == "wait"]
+        return (*[plan for plan in plans if plan not in free][: MOST_PLANS - len(free)], *free)
+
+    def beats(self, plan: Plan, other: Plan) -> bool:
+        """Return whether a plan is noticeably better than another on any count: ground, power, lives or one of its prices."""
+        is_cheaper = any(theirs - mine >= LEAST_PRICE for mine, theirs in zip(self._bill(plan), self._bill(other), strict=True))
+        return is_cheaper or self.outlook(plan).gains_over(self.outlook(other), self.battle.side)
+
+    def _bill(self, plan: Plan) -> tuple[float, float, float]:
+        """Return the points that a plan is expected to cost at home and abroad, and 1 if it asks for peace or gives up land."""
+        price = self.price(plan)
+        risk = self.price_of_refusal * (1.0 - self.chance_of_troops) if plan.kind == "appeal" else 0.0
+        concedes = plan.kind == "offer" or (plan.kind == "accept" and not self._gives_all(self.outlook(plan)))
+        return max(price.office, price.readiness) + risk, price.independence + price.trust, float(concedes)
+
+    def _gives_all(self, peace: PlanOutlook) -> bool:
+        return self.battle.side == words.HOLDER and peace.is_whole_at_peace
 
     @property
-    def has_choice(self) -> bool:
-        """Whether to ask. Once a plan for a front is chosen, news ask again only if a new order could win something."""
-        if len(self.plans) < 2 or not self.fight.is_front:
-            return len(self.plans) > 1
-        always = ("opening", "answer", "lull", "rejected") if self.battle.is_party else ("landed", "fell")
-        if self._is_offered or (self.point.kind in (*always, "orders") and self.game.day + WEEK <= self.last_day):
-            return True
-        return any(self.outlook(plan).wins_more_than(self.outlook(UNCHANGED), self.battle.side) for plan in self.plans)
+    def price_of_refusal(self) -> float:
+        """The points that a second refusal costs the government at home."""
+        return 100.0 * float(self.battle.setting.parameters["second_refusal"][0])
+
+    @cached_property
+    def chance_of_troops(self) -> float:
+        """The chance that a second appeal brings troops; 0 unless that is the question."""
+        if self.call is None or self._troops not in self.call.options:
+            return 0.0
+        found = prospect(Rehearsal(self.game, self.game.seen_by(self.battle.state)), self.game.levels, self.call, self._troops)
+        return 0.0 if found is None else found.chance_of(self._troops)
+
+    @property
+    def _troops(self) -> str:
+        battle = self.battle
+        return kinds.INSTRUMENTS[
+            call(troops_to_seek, battle.space.world, battle.setting, open_crisis_index(battle.space, battle.serial))
+        ]
 
     def renews(self, plan: Plan) -> bool:
         """Return whether a plan gives tasks to units, and each of those has its task already by the seat's order."""
@@ -124,8 +172,10 @@ class WarPlans:
 
     def price(self, plan: Plan) -> CommandPrice:
         """Return what a plan costs at once, beside influence."""
-        battle = self.battle
-        return price_of_commands(battle.space, battle.setting, battle.names, plan.orders, battle.side)
+        if plan not in self._prices:
+            battle = self.battle
+            self._prices[plan] = price_of_commands(battle.space, battle.setting, battle.names, plan.orders, battle.side)
+        return self._prices[plan]
 
     def marches(self, plan: Plan) -> list[tuple[int, int, int]]:
         """Return the row, goal and task of each of the seat's own forces under a plan."""
@@ -150,30 +200,13 @@ class WarPlans:
         turns = words.ORDERS_STAND - (wait > 0) if self.fight.is_front else words.ORDERS_STAND + 1
         return wait + sum(int(call(days_of, int(theatre["turn"]) + turn)) for turn in range(turns))
 
-    def _is_alternative(self, plan: Plan, other: Plan) -> bool:
-        """Return whether a plan gains something over another. A retreat need only differ, since it may be the standing order."""
-        mine, theirs, side = self.outlook(plan), self.outlook(other), self.battle.side
-        if plan.kind == "offer" and mine.stops < NOTICED:
-            return False
-        is_open = plan.kind in ("fall_back", "rear") and theirs.gains_over(mine, side)
-        is_open |= (plan.kind == "rear" and self._is_in_rear()) or (plan.kind == "guard" and self._has_posted_unit())
-        return plan.kind in ("accept", "home") or is_open or mine.gains_over(theirs, side)
-
-    def _is_retreat_needed(self, plan: Plan, best: list[Plan]) -> bool:
-        """Return True for a retreat that is under way, or that keeps about as much ground as the best other answer."""
-        is_close = all(self.outlook(plan).ground + NOTICED > self.outlook(one).ground for one in best)
-        return plan.kind == "fall_back" and (is_close or bool(self.fight.theatre["plan"] == words.FALL_BACK))
-
     def _has_posted_unit(self) -> bool:
         """Return whether a unit guards a front by order. Every question must then offer to keep it there."""
         units = self.battle.space.world.formations[self.battle.slot, [one.row for one in self.own]]
         return self.fight.is_front and bool(((units["ordered"] > 0) & (units["task"] == words.GUARD)).any())
 
-    def _is_in_rear(self) -> bool:
-        return given(self.game, self.battle.serial, self.battle.state)[-1:] == ["rest"]
-
     def _merit(self, plan: Plan) -> tuple[float, float]:
-        """Return how the holder's staff ranks a plan. Security differs only in a game with a calendar."""
+        """Return how the holder's staff ranks a plan. Security differs only in a game with gauges."""
         return self.outlook(plan).security, self.outlook(plan).ground
 
     def _is_theirs(self, place: int) -> bool:
@@ -184,7 +217,7 @@ class WarPlans:
         return max(self.fight.towns, key=lambda at: (at == target, places["status"][at] == words.CONTESTED, places["worth"][at]))
 
     def _is_legal(self, plan: Plan) -> bool:
-        orders = plan.orders
+        orders = tuple(order for order in plan.orders if order.kind == "command")  # the others are among a decision's options
         return bool(orders) and not any(self.battle.refusal(order, orders[:index]) for index, order in enumerate(orders))
 
     def _commands(self, *options: str) -> tuple[Order, ...]:
@@ -196,31 +229,25 @@ class WarPlans:
         return tuple(order for order in orders if not self.battle.refusal(order))[: words.FREE_COMMANDS]
 
     def _party_plans(self) -> Iterator[Plan]:
-        battle, fight = self.battle, self.fight
-        first, *others = self._front_plans() if battle.is_front and battle.side == words.HOLDER else self._staff_plans()
-        side = fight.sides[battle.side]
-        call_up = battle.order("reinforce", float(int(min(side["reserve"], float(f"{CALL_UP * side['start']:.2g}")))))
-        has_called = "reinforce" in given(self.game, battle.serial, battle.state)
-        best = first
-        if battle.is_front and battle.side == words.HOLDER:
-            others = [plan for plan in others if self._is_legal(plan) and self._is_alternative(plan, first)]
-            others.sort(key=self._merit, reverse=True)
-            others.sort(key=partial(self._is_retreat_needed, best=others[:1]), reverse=True)
-            best = max((first, *(plan for plan in others if plan.kind == "fall_back")), key=self._merit)
-        reserves = Plan("reserves", best.place, () if has_called else (*best.orders, call_up))
-        terms = Plan("accept" if self._is_offered else "offer", -1, self._commands(TAKEN_OVER, "talks"))
+        """Yield a government's answers: to go without, to pay abroad, to pay at home, and to make peace."""
+        battle, decision, lead = self.battle, self.call, self.battle.order(TAKEN_OVER)
+        declined = () if decision is None else (answer_order(decision, "no" if decision.kind == "price" else "none"),)
+        yield Plan("wait", -1, (*declined, lead))
+        terms = Plan("accept" if self._is_offered else "offer", -1, (*declined, lead, battle.order("talks")))
         if self._is_offered:
-            yield from (first, terms, *others, reserves)
-        elif self.point.kind in ("lull", "rejected") or (
-            fight.answer in ("refused", "unasked") and fight.lost and not fight.help
-        ):
-            yield from (first, *others[:1], terms, reserves, *others[1:])
-        elif battle.is_front and others and self.point.kind == "opening" and fight.answer == "open":
-            yield from (first, *others)  # the reserves can wait for the council's answer
-        elif battle.is_front and self.point.kind in ("landed", "relieved", "turned", "retaken"):
-            yield from (first, *others)
-        else:
-            yield from (first, *others[:1], reserves, terms, *others[1:])
+            yield terms
+        if decision is not None and (decision.kind == "price" or self.chance_of_troops > 0.0):
+            is_price = decision.kind == "price"
+            yield Plan("pay" if is_price else "appeal", -1, (answer_order(decision, "yes" if is_price else self._troops), lead))
+        side = self.fight.sides[battle.side]
+        men = float(int(min(side["reserve"], float(f"{CALL_UP * side['start']:.2g}"))))
+        yield Plan("reserves", -1, (*declined, battle.order("reinforce", men)))
+        if not self._is_offered and self._is_legal(terms) and self.outlook(terms).stops >= NOTICED:
+            yield terms
+
+    def _ally_plans(self) -> Iterator[Plan]:
+        yield Plan("stay", -1, self._commands(TAKEN_OVER))
+        yield Plan("home", -1, self._commands("withdraw"))
 
     def _front_plans(self) -> Iterator[Plan]:
         battle, fight, forward = self.battle, self.fight, self._commands("fight_forward")
@@ -257,6 +284,9 @@ class WarPlans:
         return sorted(filter(self._is_legal, attacks), key=self._merit, reverse=self.battle.side == words.HOLDER)[:1]
 
     def _staff_plans(self) -> Iterator[Plan]:
+        if self.battle.is_front and self.battle.side == words.HOLDER:
+            yield from self._front_plans()
+            return
         yield Plan("carry_on", self.line, self._commands(HANDED_OVER, TAKEN_OVER))
         if self.battle.is_front:
             yield Plan("attack", self.line, self._tasks("assault", self.line))
@@ -265,24 +295,3 @@ class WarPlans:
         attacks = (Plan("attack", place, self._tasks("assault", place)) for place in by_worth)
         yield from [plan for plan in attacks if plan.orders][:1]
         yield Plan("guard", self.line, self._tasks("guard", self.line))
-
-    def _ally_plans(self) -> Iterator[Plan]:
-        battle, fight = self.battle, self.fight
-        rally = int(fight.theatre["rally"]) if battle.is_front and battle.side == words.HOLDER else -1
-        forward = self._tasks("guard", self.line) if rally >= 0 else self._commands(HANDED_OVER, TAKEN_OVER)
-        first = Plan("forward", self.line, forward)
-        if battle.is_front and self._is_legal(first):  # the staff may want them on the second axis
-            first = first._replace(place=next((post for _, post, _ in self.marches(first)), self.line))
-        yield first
-        rear = max(fight.towns, key=lambda at: (not self._is_theirs(at), at != self.line, fight.places["worth"][at]))
-        rear = int(call(entry_of, battle.space.world, battle.slot, battle.side)) if battle.is_front else rear
-        may_lead = battle.is_front and self.point.kind != "landed" and not self._is_in_rear()
-        others = self._best_attack((), {one.row: first.place for one in self.own}) if may_lead else []
-        if battle.side == words.HOLDER and not self._is_in_rear():
-            towns = sorted({self.line, self.flank} - {first.place, *fight.lost})
-            others += filter(self._is_legal, (Plan("guard", town, self._tasks("guard", town)) for town in towns))
-        others = [one for one in others if self.outlook(one).wins_more_than(self.outlook(first), battle.side)]
-        yield from sorted(others, key=self._merit)[-1:]
-        if not others or self.point.kind == "landed":  # nobody goes home on landing while a town needs them
-            yield Plan("rear", rear, self._tasks("rest", rear))
-        yield Plan("home", -1, self._commands("withdraw"))

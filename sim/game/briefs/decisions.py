@@ -24,7 +24,7 @@ ASKS = translatable({
     "membership": "Do you apply?", "sign": "Do you sign the treaty?", "deal": "Do you take the deal?",
     "keep": "Do you keep your word?", "visit": "Whom do you visit?", "call": "Do you keep your pledge?",
     "summit": "What do you table?", "phone": "Whom do you telephone?", "choose": "What do you do?",
-    "own_help": "Do you send troops of your own?",
+    "own_help": "Do you send troops of your own?", "price": "Do you pay for the troops?",
 })  # fmt: skip
 """What each kind of decision asks."""
 TITLES = translatable({
@@ -195,5 +195,7 @@ def _requests(game: Game, decision: OpenDecision, brief: Brief) -> Iterator[tupl
             odds = [Effect(translate("The charter rules it out", language), "danger")]
         else:
             odds = [] if prospect is None else [wording.odds_words(wording.PASSING, prospect.chance, language)]
+            if prospect is not None and prospect.motion is not None and prospect.motion.may_go_unpaid:
+                odds.append(Effect(translate("Members may agree, but not pay", language), "bad"))
         rank = (option not in lawful, option != best, option in troops, -measure)
         yield rank, id, Caption(title, "megaphone", (*brief.captions[id].effects, *odds))

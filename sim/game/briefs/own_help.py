@@ -2,7 +2,9 @@
 
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Effect
+from sim.game.briefs.votes import other_war_words
 from sim.game.session import Game
+from sim.game.view.council import Council
 from sim.narration.names import sentence_case
 from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.vocab import kinds
@@ -60,7 +62,8 @@ def own_help_brief(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
         captions["own_help:no"] = captions["own_help:no"]._replace(
             title=translate("Leave with the force", language), effects=leaving
         )
+    text = f"{situation_of(game, decision)} {other_war_words(Council(game, str(decision.state)), decision.subject)}".strip()
     return brief._replace(
-        title=wording.crisis_title(game.space, names, decision.subject), text=situation_of(game, decision), captions=captions,
+        title=wording.crisis_title(game.space, names, decision.subject), text=text, captions=captions,
         crisis=decision.subject, speaker=names.states[int(crisis["target"])],
     )  # fmt: skip

@@ -5,11 +5,13 @@ from datetime import date
 
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import with_goals
+from sim.game.briefs.prices import price_words
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Way
+from sim.game.briefs.wording import ACCEPTING, odds_words
 from sim.game.diplomacy.contingents import Contingent
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.relief import Offer, Relief
-from sim.game.view.situation import format_money
+from sim.game.view.situation import format_money, gauges_of
 from sim.rules.vocab.theatre import HOLDER
 from sim.utils.dates import format_date
 from sim.utils.language.messages import Message, translatable
@@ -19,12 +21,13 @@ DAY = Message("{d} {MMMM}", context="date")
 TITLES = translatable({
     "send:all": "Send all to fight", "send:guard_only": "Send all, only to defend", "send:part": "Send a quarter",
     "send:no_combat": "Send all, but not to fight", "contribute:no": "Send no troops", "own_help:no": "Send no troops",
+    "send:at_a_price": "Ask a price",
 })  # fmt: skip
 ARRIVALS = translatable(
     {3: "There within days", 7: "There within a week", 14: "There within two weeks", 30: "There within a month"}
 )
 """How soon the last troops arrive, by the most days that this takes."""
-ICONS = {"send:guard_only": "shield", "send:no_combat": "shield", "send:part": "users"}
+ICONS = {"send:guard_only": "shield", "send:no_combat": "shield", "send:part": "users", "send:at_a_price": "scroll-text"}
 NOTES = translatable({
     "send:all": "Your host will owe you a full favour.", "send:part": "Your host will owe you less.",
     "send:guard_only": "They hold the line, but never attack. Your host will owe you less.",
@@ -81,7 +84,17 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
         (translate("Cost", language), cost), (translate("Upkeep a week", language), upkeep),
     )  # fmt: skip
     effects = _arrival(sent, relief.game.today, language), Effect(price, "bad"), ground
-    return Caption(offer_title(relief, offer), ICONS.get(offer.id, "send"), effects, figures=figures, note=" ".join(notes))
+    if offer.id == "send:at_a_price":
+        host = relief.game.space.world.theatre_sides["state"][relief.slot, HOLDER]
+        is_played = relief.game.space.world.states["played"][host]
+        odds = (
+            Effect(translate("Its player decides", language)) if is_played else odds_words(ACCEPTING, relief.price()[1], language)
+        )
+        effects = odds, *effects[1:]
+        notes.append(translate("Your ally answers a day later. If it pays, it depends more on you for good.", language))
+    points = {goal.name: getattr(prospect, goal.name, 0.0) for goal in gauges_of(relief.game, str(relief.request.state))}
+    bill = price_words({id: points[id] for id in ("office", "trust") if id in points}, language)
+    return Caption(offer_title(relief, offer), ICONS.get(offer.id, "send"), effects, bill, figures=figures, note=" ".join(notes))
 
 
 def _carried(sent: Contingent) -> float:

@@ -7,51 +7,58 @@ import numpy as np
 from sim.game.battles.plan_outlook import FEW_DEATHS, NOTICED, PlanOutlook
 from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
 from sim.game.briefs import wording
+from sim.game.briefs.prices import price_words
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.war_reports import in_sentence, rounded
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.fights import Fights
 from sim.narration.names import sentence_case
+from sim.rules.compiler import call
 from sim.rules.fights.turn import REFUSED_OFFER
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.number_format import percent
+from sim.rules.world.gauges import has_gauges
 from sim.utils.language.messages import translatable
-from sim.utils.language.translation import translate, translate_message, translate_plural
+from sim.utils.language.translation import list_names, translate, translate_message, translate_plural
 
 HEADLINES = translatable({
     "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
-    "refused": "The council sends no troops", "landed": "Reinforcements have arrived", "besieged": "The battle for {place}",
-    "retaken": "{place} is retaken", "lull": "The front stands still", "rejected": "They reject your offer",
-    "ally landed": "Your troops have arrived", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
-    "alone": "Help comes without the council", "enemy alone": "Their allies are coming",
-    "enemy landed": "Their allies have arrived", "enemy retaken": "You have lost {place}",
-    "streets": "Street fighting in {place}", "turned": "The enemy is giving ground", "enemy turned": "You are losing ground",
-    "relieved": "Most allies have arrived", "enemy relieved": "Their allies have arrived",
+    "refused": "The council sends no troops", "besieged": "The battle for {place}", "lull": "The front stands still",
+    "rejected": "They reject your offer", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
+    "alone": "Help comes without the council", "enemy alone": "Their allies are coming", "price": "Troops, at a price",
+    "caveat": "An attack, at a price", "appeal": "{place} has fallen",
 })  # fmt: skip
 TITLES = translatable({
     "hold": "Hold {place}", "fall_back": "Fall back on {place}", "attack": "Attack at {place}", "guard": "Guard {place}",
     "carry_on": "Follow the staff's plan", "reserves": "Call up {n:,.0f} reservists", "offer": "Offer a ceasefire",
-    "accept": "Accept the ceasefire", "forward": "Go forward to {place}", "rear": "Guard the rear at {place}",
-    "home": "Bring them home",
+    "accept": "Accept the ceasefire", "pay": "Take the troops", "appeal": "Appeal again", "wait": "Fight on as you are",
+    "stay": "Stay in the fight", "home": "Bring them home",
 })  # fmt: skip
-CALL_UPS = translatable({"fight_forward": "Call up {n:,.0f} and stand", "fall_back": "Call up {n:,.0f} and dig in"})
 MEANINGS = translatable({
     "hold": "The army meets them on the line, and attacks when the odds allow.",
     "fall_back": "A rearguard delays them, while the others fortify the town.",
     "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the daily losses.",
     "guard": "The units that you post there defend it, and make no attack.",
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
-    "reserves": "They join at once. You can call them up only once.",
+    "reserves": "They join at once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
     "accept": "The fighting stops at the next talks.",
-    "forward": "They fight as far as their mandate allows. The staff may move them later.",
-    "rear": "Your troops fight only if the enemy comes to them.", "home": "Your ally will remember that you left.",
+    "pay": "A treaty makes you more dependent on that ally for good.",
+    "appeal": "The members are as reluctant as before, but have new facts. You can appeal again only once.",
+    "wait": "Your orders stand.", "stay": "Your troops fight as far as their mandate allows.",
+    "home": "Your ally will remember that you left.",
 })  # fmt: skip
 ICONS = {
     "hold": "shield", "fall_back": "undo-2", "attack": "swords", "guard": "shield", "carry_on": "clipboard-list",
-    "reserves": "users", "offer": "handshake", "accept": "handshake", "forward": "swords", "rear": "shield", "home": "home",
+    "reserves": "users", "offer": "handshake", "accept": "handshake", "pay": "scroll-text", "appeal": "megaphone",
+    "wait": "swords", "stay": "swords", "home": "home",
 }  # fmt: skip
+CALLS = translatable({
+    "price": "It offers {n:,.0f} troops of its own, if you sign a treaty that ties your country to it.",
+    "caveat": "Its {n:,.0f} troops only guard. They may attack if you sign a treaty that ties your country to it.",
+    "appeal": "The facts have changed, so you may ask the council once more.",
+})  # fmt: skip
 HOLDS = translatable((
     "{place} almost surely falls", "{place} probably falls", "{place} may hold or fall", "{place} probably holds",
     "{place} almost surely holds",
@@ -76,12 +83,6 @@ STOPS = translatable((
     "The fighting almost surely goes on", "The fighting probably goes on", "The fighting may stop",
     "The fighting probably stops", "The fighting almost surely stops",
 ))  # fmt: skip
-FIGURES = translatable(("Score for ground: about {n}", "Security ends at about {n}"))
-PRICES = translatable((
-    "Office \N{MINUS SIGN}{n:.0f}", "Will \N{MINUS SIGN}{n:.0f}", "Readiness \N{MINUS SIGN}{n:.0f}",
-    "Reputation \N{MINUS SIGN}{n:.0f}", "Influence \N{MINUS SIGN}{n:.0f}",
-))  # fmt: skip
-"""The words for the fields of a `CommandPrice`, and for influence."""
 FAR_OFF = 60
 """The days beyond which the date of a fall is too uncertain to give."""
 NEARER = 0.25
@@ -97,13 +98,42 @@ class PlanWords:
         self.field = Fights(war.game, war.battle.state).battlefield(war.battle.serial)
 
     def brief(self) -> Brief:
-        """Return the question."""
-        war, kicker, text = self.war, translate("The General Staff", self.language), self.report(UNCHANGED)
-        return Brief(kicker, self._headline(), text, self._ask(), self.captions(war.plans), crisis=war.battle.serial)
+        """Return the question. Its speaker is the government that asks, or "" for the General Staff."""
+        war, names, speaker = self.war, self.war.game.names, self._speaker()
+        kicker = names.text("states", speaker) if speaker >= 0 else translate("The General Staff", self.language)
+        brief = Brief(kicker, self._headline(), self.report(UNCHANGED), self._ask(), self.captions(war.plans))
+        return brief._replace(crisis=war.battle.serial, speaker=names.states[speaker] if speaker >= 0 else "")
+
+    @property
+    def _is_for_caveat(self) -> bool:
+        crises = self.war.game.space.world.crises
+        return bool(crises["is_price_of_caveat"][crises["serial"] == self.war.battle.serial].any())
+
+    def _speaker(self) -> int:
+        """Return who asks: an ally with a price, an enemy with terms, or the leader of the seat's side; -1 for the staff."""
+        war, sides = self.war, self.fight.sides["state"].tolist()
+        if war.is_of_staff:
+            return -1
+        if war.call is not None and war.call.kind == "price":
+            rows = war.game.space.world.decisions
+            return int(rows["whom"][rows["serial"] == war.call.serial][0])
+        other = sides[1 - war.battle.side] if war.point.kind in ("terms", "rejected") else sides[war.battle.side]
+        return other if other >= 0 else war.battle.place
+
+    def taken(self, plan: Plan) -> tuple[str, str]:
+        """Return the title of an answer that ministers give, and why they do not ask."""
+        title = self.title(plan)
+        if self.war.call is not None and plan.kind == "wait":
+            title = translate("No price is paid" if self.war.call.kind == "price" else "No second appeal", self.language)
+        return title, translate("Your ministers decide: no other answer would gain anything.", self.language)
 
     def report(self, plan: Plan) -> str:
         """Return what the staff expects under a plan. News of help give the two armies only if nothing else can be said."""
-        race = [*self._race(self.war.outlook(plan))]
+        race, decision = [*self._race(self.war.outlook(plan))], self.war.call
+        if decision is not None:
+            template = CALLS["caveat" if self._is_for_caveat else decision.kind]
+            request = translate(template, self.language, n=rounded(decision.value))
+            return " ".join((request, *race[:1]))
         is_help_news = self.war.point.kind == "answer" and self.fight.help
         return " ".join(race if race and is_help_news else (self._armies(), *race))
 
@@ -111,8 +141,8 @@ class PlanWords:
         """Return the title of an answer."""
         template, is_lost = TITLES[plan.kind], plan.place in self.fight.lost
         if plan.kind == "hold" and (is_lost or self.fight.sides["shown"][words.CHALLENGER] < 0 < self.fight.theatre["turn"]):
-            template = translatable("Fight on at {place}")
-        elif plan.kind == "hold" and self.war.flank not in (plan.place, *self.fight.lost):
+            return self._fill(translatable("Fight on near {place}"), self.fight.town_near(plan.place))
+        if plan.kind == "hold" and self.war.flank not in (plan.place, *self.fight.lost):
             template = translatable("Defend {place} and {other}")
         elif plan.kind == "hold" and any((one.kind, one.place) == ("fall_back", plan.place) for one in self.war.plans):
             template = translatable("Meet them before {place}")
@@ -125,12 +155,8 @@ class PlanWords:
             row = int(plan.orders[-1].value) // words.PACKED
             is_there = any((one.row, one.goal) == (row, plan.place) for one in self.war.own)
             template = translatable("Keep guarding {place}") if is_there else translatable("Shift troops to {place}")
-        elif plan.kind == "reserves" and plan.orders[0].option in words.PLANS:
-            template = CALL_UPS[plan.orders[0].option]
-        elif plan.kind == "forward" and any(one.is_engaged and one.sector == plan.place for one in self.war.own):
-            template = translatable("Stay in the fight")
-        elif plan.kind == "forward" and self.fight.is_front and self.fight.places["status"][plan.place] != words.HELD:
-            return self._fill(translatable("Join the line near {place}"), self.fight.town_near(plan.place))
+        elif plan.kind == "pay" and self._is_for_caveat:
+            template = translatable("Pay for their attack")
         elif plan.kind == "attack" and self.war.renews(plan):
             template = translatable("Keep attacking at {place}")
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
@@ -156,12 +182,6 @@ class PlanWords:
         if is_for_power or not fight.is_front or any(plan.kind in ("offer", "accept") for plan in plans):
             named = named[:1]  # the second line has the end of the fight
         rows = [[*self._effects(*one, sorted(named), bool(is_for_power))] for one in zip(plans, outlooks, strict=True)]
-        by_figure = [
-            [next(self._effects(plan, outlook, named, False)), self._figure(outlook), row[-1]]
-            for plan, outlook, row in zip(plans, outlooks, rows, strict=True)
-        ]
-        if len({tuple(row[:-1]) for row in by_figure}) > len({tuple(row[:-1]) for row in rows}):  # the words hide a difference
-            rows = by_figure
         return {
             plan.id: Caption(
                 self.title(plan), ICONS[plan.kind], tuple(row), self._price(plan), figures=tuple(self._figures(outlook)),
@@ -182,10 +202,11 @@ class PlanWords:
     def _headline(self) -> str:
         war = self.war
         kind = self.fight.answer if war.point.kind == "answer" else war.point.kind
+        kind = "caveat" if kind == "price" and self._is_for_caveat else kind
         kind = "alone" if kind == "refused" and self.fight.help else kind
-        role = "ally" if not war.battle.is_party else "enemy" if self.field.is_challenger else ""
+        role = "enemy" if self.field.is_challenger else ""
         template = HEADLINES.get(f"{role} {kind}") or HEADLINES.get(kind)
-        if template is None:
+        if template is None or ("{place}" in template and war.point.place < 0):
             return wording.crisis_title(war.game.space, war.game.names, war.battle.serial)
         return self._fill(template, war.point.place)
 
@@ -194,13 +215,9 @@ class PlanWords:
         if "accept" in kinds:
             return translate("Do you stop here?", self.language)
         if not war.battle.is_party:
-            return translate("What do your troops do?", self.language)
-        outlooks, now = [war.outlook(plan) for plan in war.plans], war.outlook(UNCHANGED)
-        is_race = not self.field.is_challenger and self.fight.help and 0 < now.relieved_in < NEVER
-        for place in (war.line, *self._places_to_name(outlooks, False)) if is_race else ():
-            is_in_danger = now.falls[place] > wording.BANDS[0] and not now.relieved_in < now.falls_in[place] < NEVER
-            if place not in self.fight.lost and is_in_danger and min(one.falls[place] for one in outlooks) < wording.BANDS[-1]:
-                return self._fill(translatable("Can {place} hold until help comes?"), place)
+            return translate("Do your troops stay?", self.language)
+        if not war.is_of_staff:
+            return translate("What will you pay?", self.language)
         return translate("Where do you make your stand?" if "fall_back" in kinds else "What are your orders?", self.language)
 
     def _armies(self) -> str:
@@ -245,14 +262,14 @@ class PlanWords:
         if is_for_power and fight.is_front and self.war.line != fight.theatre["objective"]:
             stakes[fight.places["kind"] == words.CAPITAL] = -1.0  # the government's line has its fate
         first, *others = sorted(fight.towns, key=lambda place: -stakes[place])
+        if self.war.point.kind == "besieged":  # the headline names it
+            first, *others = dict.fromkeys((self.war.point.place, first, *others))
         aims = {plan.place for plan in self.war.plans if plan.kind in ("guard", "attack")}
         others.sort(key=lambda place: place not in aims or np.ptp(keeps[:, place]) < NOTICED)  # an answer shows what it is for
         return [first, *(place for place in others[:1] if stakes[place] > 0.0)]
 
     def _fate(self, outlook: PlanOutlook, place: int) -> Effect:
         odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
-        if self.fight.is_front and place not in self.fight.lost and outlook.falls[place] - outlook.stays_lost[place] > 0.5:
-            return Effect(self._fill(translatable("{place} probably falls, for a time"), place), odds.tone)
         if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) > FAR_OFF:
             return odds
         name = sentence_case(self.field.location_name(place))
@@ -262,9 +279,15 @@ class PlanWords:
         return Effect(text, odds.tone) if self._keeps(outlook, place) < wording.BANDS[0] else odds
 
     def _effects(self, plan: Plan, outlook: PlanOutlook, places: Sequence[int], is_for_power: bool) -> Iterator[Effect]:
-        yield self._odds(STOPS, outlook.stops) if plan.kind in ("offer", "accept") else self._fate(outlook, places[0])
-        if len(places) > 1 or (plan.kind in ("offer", "accept") and self.fight.is_front and not is_for_power):
-            yield self._fate(outlook, places[-1])
+        is_peace = plan.kind in ("offer", "accept")
+        if plan.kind == "appeal":
+            yield wording.odds_words(wording.PASSING, self.war.chance_of_troops, self.language)
+        else:
+            yield self._odds(STOPS, outlook.stops) if is_peace else self._fate(outlook, places[0])
+        if is_peace and self.fight.theatre["aim"] == words.LAND and outlook.stops > 0.0:
+            yield self._terms(outlook)
+        elif len(places) > 1 or plan.kind == "appeal":
+            yield self._fate(outlook, places[0 if plan.kind == "appeal" else -1])
         elif is_for_power:
             yield self._odds(STANDS, 1.0 - outlook.ousted)
         elif count := int((outlook.stays_lost[self.fight.towns] > 0.5).sum()):
@@ -285,24 +308,35 @@ class PlanWords:
         else:
             yield Effect(translate("About {n:,.0f} of your soldiers die", self.language, n=rounded(outlook.dead)))
 
-    def _left(self, outlook: PlanOutlook) -> int:
-        """Return what an answer is expected to leave the seat, out of 100: its calendar's security, or else the ground."""
-        if self.war.last_day < NEVER:
-            return round(self.war.game.space.world.outcomes["security"][self.war.battle.place] * outlook.security)
-        return round(100.0 * (1.0 - outlook.ground if self.field.is_challenger else outlook.ground))
-
-    def _figure(self, outlook: PlanOutlook) -> Effect:
-        template = FIGURES[self.war.last_day < NEVER]
-        left = self._left(outlook)
-        return Effect(translate(template, self.language, n=left), wording.TONES[int(np.searchsorted(wording.BANDS, left / 100))])
+    def _terms(self, outlook: PlanOutlook) -> Effect:
+        """Return the land that a peace would leave in the challenger's hands."""
+        is_challenger, places = self.field.is_challenger, map(self.field.location_name, outlook.ceded)
+        if outlook.is_whole_at_peace:
+            text = translate("You give all land back" if is_challenger else "All land returns to you", self.language)
+            return Effect(text, "bad" if is_challenger else "good")
+        land = list_names([in_sentence(one, self.language) for one in places], self.language)
+        if land:
+            text = translate("You keep {land}" if is_challenger else "They keep {land}", self.language, land=land)
+        else:
+            text = translate("You keep the ground taken" if is_challenger else "They keep the ground taken", self.language)
+        return Effect(text, "good" if is_challenger else "danger")
 
     def _price(self, plan: Plan) -> str:
-        counted = tuple(order for order in plan.orders if words.COMMANDS.index(order.option) < words.LEAD)
-        points = zip(PRICES, (*self.war.price(plan), self.war.battle.price(counted)), strict=True)
-        prices = [translate(template, self.language, n=n) for template, n in points if n >= 0.5]
-        if plan.kind == "offer":
-            prices.append(translate("Will \N{MINUS SIGN}{n:.0f} if refused", self.language, n=100 * REFUSED_OFFER))
-        return " · ".join(prices)
+        """Return a plan's price. With gauges, what it does to the army shows in its forecast instead."""
+        war, battle = self.war, self.war.battle
+        counted = tuple(one for one in plan.orders if one.kind == "command" and words.COMMANDS.index(one.option) < words.LEAD)
+        points = war.price(plan)._asdict() | {"influence": battle.price(counted)}
+        is_gauged = bool(call(has_gauges, battle.space.world, battle.place))
+        prices = [
+            price_words({id: n for id, n in points.items() if not (is_gauged and id in ("morale", "readiness"))}, self.language)
+        ]
+        if plan.kind == "appeal":
+            risk = price_words({"office" if is_gauged else "legitimacy": war.price_of_refusal}, self.language)
+        else:
+            will = min(REFUSED_OFFER, float(self.fight.sides["will"][battle.side]))
+            risk = price_words({"morale": 100.0 * will * (plan.kind == "offer")}, self.language)
+        prices.append(risk and translate("{price} if refused", self.language, price=risk))
+        return " · ".join(filter(None, prices))
 
     def _meaning(self, plan: Plan) -> str:
         meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
@@ -312,8 +346,6 @@ class PlanWords:
         is_posted = plan.kind == "guard" and self.fight.is_front and self.war.battle.is_party and not self.field.is_challenger
         if is_posted and self.fight.places["status"][plan.place] == words.CONTESTED:
             lasts = translate("The order stands until you change it, or the fight for this place is over.", self.language)
-        elif plan.kind == "rear":
-            lasts = translate("The order stands until you change it, unless the place falls.", self.language)
         return f"{meaning} {lasts}" if plan.orders[-1].option in words.FORMATION_TASKS else meaning
 
     def _figures(self, outlook: PlanOutlook) -> Iterator[tuple[str, str]]:
@@ -321,8 +353,15 @@ class PlanWords:
             template = translatable("{place} is freed") if place in self.fight.lost else translatable("{place} holds")
             yield self._fill(template, place), percent(round(self._keeps(outlook, place), 2))
         yield translate("The government survives", self.language), percent(round(1.0 - outlook.ousted, 2))
-        title = translate("Expected security" if self.war.last_day < NEVER else "Expected score for ground", self.language)
-        yield title, str(self._left(outlook))
-        if self.war.last_day < NEVER:
-            office = scores_of(outlook.rollouts, self.war.battle.setting).office.mean()
+        war, world = self.war, self.war.game.space.world
+        if war.last_day < NEVER:
+            security = world.outcomes["security"][war.battle.place] * outlook.security
+            office = scores_of(outlook.rollouts, war.battle.setting).office.mean()
+            yield translate("Expected security", self.language), f"{security:.0f}"
             yield translate("Expected office, after any defeat", self.language), f"{office:.0f}"
+        elif (
+            world.main_fight["has_gauges"].any()
+            and war.battle.serial in world.main_fight["crisis"]
+            and not self.field.is_challenger
+        ):
+            yield translate("Expected security", self.language), f"{100.0 * outlook.security:.0f}"

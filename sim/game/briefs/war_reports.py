@@ -43,10 +43,10 @@ def in_sentence(place: str, language: str) -> str:
 
 def turning_words(days: Sequence[FightDay], point: TurningPoint, names: Mapping[int, str], language: str) -> str:
     """Return `course_words` for the place and the days that led to a turning point, so that they explain its headline."""
-    if point.kind in ("lull", "turned"):
+    if point.kind == "lull":
         days = days[-2:]
-    elif point.kind in ("fell", "retaken"):
-        before = [index for index, day in enumerate(days) if (point.place in day.lost) == (point.kind == "retaken")]
+    elif point.kind in ("fell", "price", "appeal") and point.place >= 0:
+        before = [index for index, day in enumerate(days) if point.place not in day.lost]
         days = days[max(before, default=len(days)) :]
     return course_words(days, names, language, point.place)
 

@@ -23,6 +23,10 @@ from sim.utils.language.translation import list_names, translate
 BANDS = (0.07, 0.35, 0.65, 0.93)
 """The chances that divide the five words for odds."""
 TONES: tuple[Tone, ...] = ("danger", "bad", "gold", "good", "good")
+ACCEPTING = translatable((
+    "It is almost sure to refuse", "It will probably refuse", "It may accept", "It will probably accept",
+    "It is almost sure to accept",
+))  # fmt: skip
 PASSING = translatable((
     "It is almost sure to fail", "It will probably fail", "It could go either way", "It will probably pass",
     "It is almost sure to pass",

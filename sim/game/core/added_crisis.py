@@ -23,48 +23,43 @@ from sim.utils.language.translation import languages, names_in, translate
 
 DAYS = 120
 """How long its shortest game lasts. Most fights are over by then."""
-GROUND = "(fight_ground_lost + fight_ground_taken) / 2"
+TRUST_OF_FAVOUR = 8.0
+"""The points of trust for one favour in the ledger. A full contingent is worth two favours."""
 SCORES = {
-    "hold": f"1 - {GROUND}", "prevail": GROUND, "seize": "fight_ground_taken", "army": "1 - fight_army_lost",
-    "lives": "1 - fight_deaths / (fight_deaths + fight_troops / 10)",
-    "spare": "1 - fight_soldiers_lost({state}) / (fight_soldiers_lost({state}) + fight_troops / 10)",
+    "security": "security({target}) / 100", "office": "office({state}) / 100", "independence": "independence({state}) / 100",
+    "trust": f"0.5 + debt({{target}}, {{state}}) * {TRUST_OF_FAVOUR / 100:g}",
+    "prevail": "(fight_ground_lost + fight_ground_taken) / 2", "seize": "fight_ground_taken",
 }  # fmt: skip
-"""The graded goals of a fight. Deaths halve a score when they reach a tenth of both sides' fighters (a judgement).
-
-Without `army`, a defender would earn points for lives by sending its soldiers home and leaving the war to its allies.
-"""
-GROUND_WEIGHT = 2.0
-"""The weight of the ground, relative to all other goals of a fight together (a judgement)."""
+"""The gauges of a fight, as graded goals."""
 CONDITIONS = {
     "isolate": 'granted({event}) < "peacekeepers"', "aid": 'granted({event}) >= "material_aid"',
-    "office": "not overthrown({state})",
+    "survive": "not overthrown({state})",
 }  # fmt: skip
 """The goals of a crisis without a fight."""
 TEXTS = {
-    "hold": translatable((
-        "Hold the ground in {target}", "Your main goal. Lost ground costs points, and half as many if it is won back.",
-        "The defenders kept or won back half or more of the ground.",
-        "Most of the ground at stake fell, and not all was won back.",
+    "security": translatable((
+        "Security", "How little land and life the fight costs {target}. Land that is won back counts half.",
+        "The worst was kept from {target}.", "The fight has cost {target} more than it could afford.",
+    )),
+    "office": translatable((
+        "Office", "Your standing at home. Call-ups, promises and a costly fight lower it.",
+        "Your government has kept its standing.", "Your government has lost much of its standing.",
+    )),
+    "independence": translatable((
+        "Independence", "How little you have signed away for help.",
+        "Your country still decides for itself.", "Too much is now decided in other capitals.",
+    )),
+    "trust": translatable((
+        "Trust", "What {target} feels that it owes you. Troops raise it, and a refusal or a price lowers it.",
+        "You have not let {target} down.", "You have let {target} down.",
     )),
     "prevail": translatable((
-        "Take ground and keep it", "Your main goal. Captured ground earns points, and half as many if it is lost again.",
+        "Gains", "The ground that your side takes. What it loses again counts half.",
         "Your side took most of the ground at stake.", "Your side holds less than half of the ground at stake.",
     )),
     "seize": translatable((
-        "Take ground", "Your main goal. Your side's furthest advance counts.",
+        "Gains", "The ground that your side holds at its furthest advance.",
         "Your side took most of the ground at stake.", "Your side holds less than half of the ground at stake.",
-    )),
-    "army": translatable((
-        "Keep your army in the field", "Soldiers who are killed, wounded or sent home cost points.",
-        "Most of your army stayed in the field.", "Most of your army was killed, wounded or sent home.",
-    )),
-    "lives": translatable((
-        "Save your people", "Your soldiers and civilians who die in this fight cost points.",
-        "Your losses were limited for a fight of this size.", "Your losses were heavy for a fight of this size.",
-    )),
-    "spare": translatable((
-        "Spare your soldiers", "Your soldiers who die in this fight cost points.",
-        "Your losses were limited for a fight of this size.", "Your losses were heavy for a fight of this size.",
     )),
     "isolate": translatable((
         "Keep the alliances out", "No council votes troops for this crisis.", "No council voted troops.", "Troops were voted.",
@@ -73,7 +68,7 @@ TEXTS = {
         "More than words for {target}", "A council votes supplies or troops for this crisis.",
         "Help was voted.", "No council voted supplies or troops.",
     )),
-    "office": translatable((
+    "survive": translatable((
         "Stay in power", "Your government is not overthrown.", "Your government still stands.", "Your government was overthrown.",
     )),
 }  # fmt: skip
@@ -158,27 +153,26 @@ class _Writer:
     def _seat(self, state: str) -> dict[str, Any]:
         crisis = self.crisis
         role = "target" if state == crisis.target else "attacker" if state in crisis.attackers else "other"
-        goals = {name: self._goal(name, state, weight) for name, weight in self._weights(role).items()}
-        return {"summary": self._text(ROLES[role]), "goals": goals}
+        return {"summary": self._text(ROLES[role]), "goals": self._goals(role, state)}
 
-    def _weights(self, role: str) -> dict[str, float]:
-        """Return the goals of a role with their weights."""
-        kind = self.crisis.kind
-        if kind in (*WITHOUT_FIGHT, kinds.PRESSURE):
-            return {"isolate" if role == "attacker" else "aid": 1.0, "office": 1.0}
-        if role == "target":
-            others = ("lives", "army") if kind in (kinds.AGGRESSION, kinds.BORDER_CLASH) else ("lives",)
-            return {"hold": GROUND_WEIGHT, **dict.fromkeys(others, 1.0 / len(others))}
+    def _goals(self, role: str, state: str) -> dict[str, Any]:
+        """Return the goals of a role, which weigh the same."""
+        if self.crisis.kind in (*WITHOUT_FIGHT, kinds.PRESSURE):
+            aim = "isolate" if role == "attacker" else "aid"
+            return {aim: self._goal(aim, state), "office": self._goal("survive", state)}
+        names = ("security", "office", "independence" if role == "target" else "trust")
         if role == "attacker":  # raiders and border patrols go home in the end
-            return {"prevail" if kind == kinds.AGGRESSION else "seize": GROUND_WEIGHT, "spare": 1.0}
-        return {"prevail" if self.crisis.is_against_government else "hold": GROUND_WEIGHT, "spare": 1.0}
+            names = ("prevail" if self.crisis.kind == kinds.AGGRESSION else "seize", "office")
+        elif role == "other" and self.crisis.is_against_government:
+            names = ("prevail", "office")
+        return {name: self._goal(name, state) for name in names}
 
-    def _goal(self, name: str, state: str, weight: float) -> dict[str, Any]:
+    def _goal(self, name: str, state: str) -> dict[str, Any]:
         title, text, won, lost = TEXTS[name]
         key, expression = ("score", SCORES[name]) if name in SCORES else ("condition", CONDITIONS[name])
         return {
             "title": self._text(title), "text": self._text(text, STORY_LETTERS),
             "won": self._text(won, SAID_LETTERS), "lost": self._text(lost, SAID_LETTERS),
-            key: expression.format(event=self.crisis.event, state=state), "at": self.until, "weight": weight,
-            **{key: self._text(line) for key, line in HEADLINES.items() if name == "hold"},
+            key: expression.format(event=self.crisis.event, state=state, target=self.crisis.target), "at": self.until,
+            **{key: self._text(line) for key, line in HEADLINES.items() if name == "security"},
         }  # fmt: skip

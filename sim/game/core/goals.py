@@ -10,7 +10,9 @@ import numpy as np
 from sim.game.core.bookmarks import EVENING, FIRST_DAY, HOUR, bookmarks_of, last_day
 from sim.rules.script.goals import ENOUGH, SHORTEST_ROUND, begin_goals, goal_values
 from sim.rules.vocab import goals
+from sim.rules.vocab.calendars import FULL
 from sim.rules.world.layout import Setting, World
+from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.scenario.models.goals import GoalSource, goals_of
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.objectives import GoalEntry
@@ -18,6 +20,8 @@ from sim.scenario.models.schema import Scenario
 
 Texts = Mapping[Any, str]
 """A text by language."""
+GAUGED = "office"
+"""The graded goal that every seat of a what-if's fight has. In a game that 0.6.0 began, none has it."""
 
 
 class Goal(NamedTuple):
@@ -129,6 +133,10 @@ class GoalBook:
         world.main_fight[...] = 0
         if mark.fight is not None:
             world.main_fight["number"] = self.setting.script["number"][self.names.event(mark.fight)]
+        graded = {one.name for one in self.sources if one.bookmark == bookmark == ADDED_CRISIS and one.entry.score}
+        if GAUGED in graded:
+            world.main_fight["has_gauges"], world.outcomes["security"] = 1, FULL
+            world.outcomes["office"] = world.outcomes["independence"] = self.setting.parameters["gauge_start"][0]
         is_first = today == int(world.now["first_day"][0])
         for source in self.sources:
             due = source.entry.deadline.toordinal() if source.entry.deadline else last

@@ -111,6 +111,7 @@ ASKED = {
     "appeal": Message("ask for help"),
     "contribute": Message("send troops"),
     "own_help": Message("send troops of your own"),
+    "price": Message("pay a patron for its troops"),
     "consent": Message("let them in"),
     "escalate": Message("answer the fighting"),
     "renew": Message("sign for another term"),

@@ -8,6 +8,7 @@ from sim.game.briefs.cards import card_briefs
 from sim.game.briefs.chapters import appeal_brief, own_appeal_brief, visit_brief
 from sim.game.briefs.decisions import decision_brief
 from sim.game.briefs.goals import goal_effect, with_goals
+from sim.game.briefs.prices import price_of_deal, price_words
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import bearing_of, split_measures, vote_brief
 from sim.game.briefs.war_plans import PlanWords
@@ -21,15 +22,11 @@ from sim.game.view.calendar import DECISIONS
 from sim.game.view.council import Council
 from sim.game.view.goal_effects import GoalEffects
 from sim.game.view.seat import SeatView
+from sim.rules.compiler import call
 from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.vocab import kinds
-from sim.utils.language.messages import translatable
+from sim.rules.world.deals import deal_slot
 from sim.utils.language.translation import translate
-
-ACCEPTING = translatable((
-    "It is almost sure to refuse", "It will probably refuse", "It may accept", "It will probably accept",
-    "It is almost sure to accept",
-))  # fmt: skip
 
 
 def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
@@ -42,7 +39,7 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
         (brief,) = card_briefs(seen.cards, card)
         if decision is None:
             return (brief,)
-        plain, brief = decision_brief(schedule.game, decision), _with_sold_vote(seen.council, decision, brief)
+        plain, brief = decision_brief(schedule.game, decision), _with_terms_of_deal(seen.council, decision, brief)
         return (brief._replace(crisis=plain.crisis, organisation=plain.organisation, stands=plain.stands, note=plain.note),)
     if turn.kind == PLAN:
         return (PlanWords(schedule.wars.plans(turn)).brief(),)
@@ -65,15 +62,20 @@ def briefs_of(schedule: Schedule, turn: Turn, card: str) -> tuple[Brief, ...]:
     brief, goals = decision_brief(schedule.game, decision), GoalEffects(schedule.game, turn.seat)
     bearings = {f"{decision.kind}:{option}": goals.of_order(answer_order(decision, option)) for option in decision.options}
     captions = {id: with_goals(one, bearings.get(id, []), schedule.game.names, after=2) for id, one in brief.captions.items()}
-    return (_with_sold_vote(seen.council, decision, brief._replace(captions=captions)),)
+    return (_with_terms_of_deal(seen.council, decision, brief._replace(captions=captions)),)
 
 
-def _with_sold_vote(council: Council, decision: OpenDecision, brief: Brief) -> Brief:
-    """Return a decision's brief, with a warning if it is on a deal that buys the player's vote against a goal."""
-    deal, names = council.game.deal(decision.subject) if decision.kind == "deal" else None, council.game.names
+def _with_terms_of_deal(council: Council, decision: OpenDecision, brief: Brief) -> Brief:
+    """Return a decision's brief. That of a deal gets its price, and a warning if it buys the player's vote against a goal."""
+    game, id = council.game, f"{brief.card or decision.kind}:yes"
+    deal, names = game.deal(decision.subject) if decision.kind == "deal" else None, game.names
+    if deal is not None and id in brief.captions:
+        row, caption = call(deal_slot, game.space.world, decision.subject), brief.captions[id]
+        price = price_words(price_of_deal(game.space.world, game.setting, row, names.state(council.seat)), names.language)
+        brief = brief._replace(captions={**brief.captions, id: caption._replace(price=price or caption.price)})
     if deal is None or deal.taker != council.seat or deal.get not in ("yes", "no") or deal.subject not in council.pending():
         return brief
-    bearing, id = bearing_of(council, council.motion(deal.subject)), f"{brief.card or decision.kind}:yes"
+    bearing = bearing_of(council, council.motion(deal.subject))
     if not bearing or (bearing > 0.0) == (deal.get == "yes") or id not in brief.captions:
         return brief
     effects = tuple(dict.fromkeys((goal_effect(False, names.language), *brief.captions[id].effects)))
@@ -95,7 +97,7 @@ def _caption(move: Move, language: str) -> Caption:
     if facts.get("to_player"):
         effects.append(Effect(translate("Its player decides", language)))
     elif "acceptance" in facts:
-        effects.append(wording.odds_words(ACCEPTING, facts["acceptance"], language))
+        effects.append(wording.odds_words(wording.ACCEPTING, facts["acceptance"], language))
     if (gain := facts.get("gain")) is not None:
         if abs(gain) < NOTICED:
             words = translate("It hardly moves the vote", language)
@@ -104,4 +106,5 @@ def _caption(move: Move, language: str) -> Caption:
         else:
             words = translate("Passing becomes much less likely" if -gain >= MUCH else "Passing becomes less likely", language)
         effects.append(Effect(words))
-    return Caption(split_measures(move.description.plain, language)[0], "handshake", tuple(effects))
+    title = split_measures(move.description.plain, language)[0]
+    return Caption(title, "handshake", tuple(effects), price_words(facts.get("bill", {}), language))

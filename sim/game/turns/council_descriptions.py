@@ -2,6 +2,7 @@
 
 from sim.game.briefs.goals import describe_bearings
 from sim.game.briefs.own_help import question_of, situation_of
+from sim.game.briefs.prices import price_of_deal, price_words
 from sim.game.briefs.wording import UNPAID
 from sim.game.cards.ledger import season_price
 from sim.game.diplomacy.motion_commitments import describe_cut
@@ -107,7 +108,12 @@ def describe_offer(council: Council, offer: Offer) -> Description:
     odds += [Message("keeps it {:.0%}", offer.kept)] if offer.kept is not None and not to_player else []
     odds += [Message("passing {:+.0f}", 100 * offer.gain)] if round(100 * offer.gain) else []
     text = f"{label} ({', '.join(translate_message(one, language) for one in odds)})"
-    if harms := [(goal, served) for goal, served in GoalEffects(council.game, council.seat).of_offer(offer) if not served]:
+    effects = GoalEffects(council.game, council.seat)
+    if council.game.space.world.main_fight["has_gauges"].any():
+        fork, deal = effects.drafted(offer)
+        facts["bill"] = bill = price_of_deal(fork.world, council.game.setting, deal, names.state(offer.order.state))
+        text += f". {price}" if (price := price_words(bill, language)) else ""
+    if harms := [(goal, served) for goal, served in effects.of_offer(offer) if not served]:
         text += f". {describe_bearings(harms, names)}"
         facts["harms_goals"] = [goal.name for goal, _ in harms]
     return Description(text, {**offer_numbers(council, offer), **facts}, label)

@@ -21,6 +21,7 @@ from sim.rules.vocab.cards import DECLINES
 CATEGORIES = {
     "vote": "vote", "appeal": "appeal", "contribute": "contingent", "membership": "membership", "renew": "membership",
     "amend": "clause", "deal": "offer", "keep": "offer", "consent": "contingent", "sign": "clause", "own_help": "contingent",
+    "price": "contingent",
 }  # fmt: skip
 """The category of a move by the kind of order that it gives."""
 

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterable, Iterator
 
 from sim.game.battles.battle import next_turn
+from sim.game.battles.calls import is_call
 from sim.game.briefs.wars import has_choice
 from sim.game.cards import dealing
 from sim.game.core.bookmarks import HOUR
@@ -127,6 +128,8 @@ class Schedule:
             turn, cabinet = turn_of(decision), self.game.cabinets.get(str(decision.state))
             if turn.kind not in self.ask or self.is_closed(turn) or self._is_beside_main_war(decision):
                 continue
+            if is_call(self.game, decision) and (PLAN in self.ask or decision.kind == "price"):
+                continue  # the window asks it as a question of the war, and a program's ministers answer a price
             if self.asks_relief(decision):
                 yield turn
                 continue
@@ -304,7 +307,7 @@ def crisis_of(game: Game, decision: OpenDecision) -> int:
     if decision.kind in (VOTE, "contribute", "deal") and subject > 0:
         return max(int(rows["crisis"][rows["serial"] == subject].max(initial=0)) for rows in (world.proposals, world.deployments))
     is_consent = decision.kind == "consent" and decision.organisation is not None  # otherwise it is about a base
-    return subject if is_consent or decision.kind in ("appeal", "escalate", "own_help") else 0
+    return subject if is_consent or decision.kind in ("appeal", "escalate", "own_help", "price") else 0
 
 
 def is_story_over(game: Game) -> bool:

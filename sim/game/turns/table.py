@@ -38,7 +38,7 @@ from sim.game.turns.questions import (
 from sim.game.turns.relief import relief_moves
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
-from sim.game.turns.war_decisions import is_worth_asking, plan_moves
+from sim.game.turns.war_decisions import plan_moves
 from sim.game.view.appeals import is_position
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
@@ -275,7 +275,7 @@ class Table:
         serial = int(turn.subject)
         if turn.kind == PLAN:
             war, field = self.schedule.wars.plans(turn), Fights(game, turn.seat).battlefield(serial)
-            has_choice = is_worth_asking(war) or turn == self.schedule.early
+            has_choice = len(war.plans) > 1 or turn == self.schedule.early
             return plan_moves(war) if has_choice else (), partial(fight_descriptions.describe_fight, field)
         if turn.kind == FIGHT:
             fights = Fights(game, turn.seat)
@@ -296,7 +296,9 @@ class Table:
     def _leave(self, turn: Turn, card: str) -> None:
         """Leave the rest of a turn to ministers."""
         cabinet = self.game.cabinets.get(turn.seat)
-        if cabinet is not None and turn.kind == HAND:
+        if turn.kind == PLAN:
+            self.schedule.wars.take_only_answer(turn)
+        elif cabinet is not None and turn.kind == HAND:
             cabinet.close()
         elif cabinet is not None and card and cabinet.cards[card].is_by_itself and card not in cabinet.card_log.settled:
             cabinet.leave(card)

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from sim.game.battles.battle import days_of_commands, fights_of, is_left, next_turn
+from sim.game.battles.calls import call_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.turning_points import TurningPoint, turning_point
 from sim.game.battles.war_plans import Plan, WarPlans
@@ -31,6 +32,8 @@ class WarDecisions:
         """The places that the challenger held whenever a plan was decided or left no choice, by (branch, day, turn)."""
         self.left: set[tuple[int, int, Turn]] = set()
         """The fights that were left to the General Staff without any order, which would have released a recorded end."""
+        self.taken: dict[tuple[int, int, Turn], tuple[str, str]] = {}
+        """The title and the reason of each answer that ministers have given, because it was best on every count."""
         self.asks_every_turn = False
         self._reviewed: dict[Turn, tuple[int, int, int]] = {}
         """The position of each fight's last review. Only another player's offer asks again on the same day."""
@@ -68,8 +71,14 @@ class WarDecisions:
 
     def is_due(self, turn: Turn) -> bool:
         """Return whether a fight is at a turning point today."""
-        is_reviewed = self._reviewed.get(turn) == (self.game.branch.number, self.game.day, self.game.revision)
-        return not is_reviewed and self.is_played(turn) and self.next_day(turn) <= self.game.day and bool(self._point(turn))
+        game, serial = self.game, int(turn.subject)
+        if self._reviewed.get(turn) == (game.branch.number, game.day, game.revision):
+            return False
+        if call_of(game, turn.seat, serial) is not None:  # even in a fight that is too small for other questions
+            is_asked = self.takes_orders(turn) and not is_left(game, serial, turn.seat) and not self._days_in(self.left, turn)
+        else:
+            is_asked = self.is_played(turn) and self.next_day(turn) <= game.day
+        return is_asked and bool(self._point(turn))
 
     def plans(self, turn: Turn) -> WarPlans:
         """Return what a seat can decide in a fight today, even between turning points."""
@@ -80,6 +89,13 @@ class WarDecisions:
         """Note that today's news of a fight need no further answer."""
         self.reviews[self.game.branch.number, self.game.day, turn] = self._lost(turn)
         self._reviewed[turn] = self.game.branch.number, self.game.day, self.game.revision
+
+    def take_only_answer(self, turn: Turn) -> None:
+        """Let ministers give the answer that is best on every count. To go on as before needs neither an order nor a report."""
+        war = self.plans(turn)
+        for plan in (one for one in war.plans if war.call is not None or one.kind not in ("wait", "stay", "carry_on")):
+            self.taken[self.game.branch.number, self.game.day, turn] = PlanWords(war).taken(plan)
+            war.adopt(plan)
 
     def leave_to_staff(self, turn: Turn) -> None:
         """Cancel a seat's orders in a fight, and ask no more about it."""
@@ -113,13 +129,6 @@ class WarDecisions:
         (earlier := copy_of(self.game)).rewind(day)
         slot = theatre_of(earlier.space, int(turn.subject))
         return read_fight(earlier.space.world, self.game.setting, slot, int(turn.subject)).lost if slot >= 0 else self._lost(turn)
-
-
-def is_worth_asking(war: WarPlans) -> bool:
-    """Return whether a turning point leaves a choice, between answers whose effects or prices do not all read alike."""
-    if not war.has_choice or not war.fight.is_front or war.point.kind == "orders":
-        return war.has_choice
-    return len({(one.effects, one.price) for one in PlanWords(war).captions(war.plans).values()}) > 1
 
 
 def plan_moves(war: WarPlans, of_units: bool = False) -> Iterator[Move]:

@@ -97,10 +97,14 @@ class GoalEffects(Subject):
         """Return how the payment in one of the seat's own offers or demands bears on the goals."""
         if deals.TERMS.index(offer.give) not in (deals.CLAUSE, deals.BASE_OPEN, deals.BASE_CLOSED):
             return []
+        return self._of_promises(*self.drafted(offer))
+
+    def drafted(self, offer: Offer) -> tuple[StateBuffer, int]:
+        """Return a fork of the world that has one of the seat's own offers or demands as a deal, and that deal's row."""
         order, fork = offer.order, self.game.space.fork()
         kind, exchange = kinds.DECISION_KINDS.index(order.kind), deals.EXCHANGE_NAMES.index(order.option)
         ask = Ask(self._state, kind, order.subject, exchange, order.value, self.game.names.state(offer.whom), -1)
-        return self._of_promises(fork, drafted(fork, self.game.setting, ask))
+        return fork, drafted(fork, self.game.setting, ask)
 
     def _of_promises(self, fork: StateBuffer, deal: int) -> Bearings:
         world, found = fork.world, []

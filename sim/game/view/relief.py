@@ -4,6 +4,7 @@ from typing import NamedTuple, cast
 
 import numpy as np
 
+from sim.game.core.added_crisis import TRUST_OF_FAVOUR
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.diplomacy.contingents import Contingent, contingent_of
@@ -11,9 +12,12 @@ from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.session import Game
 from sim.game.view.fights import Fights
 from sim.rules.compiler import call
+from sim.rules.dynamics.patron_price import LEAST_PRICE, price_of_help
 from sim.rules.fights.allied_forces import OF_SEVERAL
 from sim.rules.fights.losses import KILLED
+from sim.rules.fights.main_fight import cost_of_dead
 from sim.rules.fights.order_preview import GUESTS_LOST, KEPT
+from sim.rules.judgement.own_help import judge_price
 from sim.rules.orders.contingent_orders import force_being_raised
 from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.orders.order import Order
@@ -22,6 +26,7 @@ from sim.rules.orders.troop_orders import theatre_of
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import WEEK
+from sim.rules.vocab.contingents import ASKED
 from sim.rules.world.crises.expeditions import open_own_help
 from sim.rules.world.layout import World
 
@@ -45,11 +50,14 @@ class Prospect(NamedTuple):
         ground: The share of the contested ground that the side which is helped has at the end.
         dead: The seat's soldiers who are yet to die, with those of its bases there.
         cost: What the seat pays when the force sets out, in million USD.
+        office, trust: The points that the seat's gauges lose, if it has any. A gain is negative.
     """
 
     ground: float
     dead: float
     cost: float
+    office: float
+    trust: float
 
 
 def is_for_main_war(game: Game, decision: OpenDecision) -> bool:
@@ -105,7 +113,10 @@ class Relief:
         return contingent_of(self.game, max(0, force), self.state, troops or self.request.value, world)
 
     def offers(self, may_refuse: bool) -> list[Offer]:
-        """Return the whole contingent, the same under a caveat that restricts it, a part of it, and possibly none."""
+        """Return the whole contingent, the same under a caveat that restricts it, a part of it, and possibly none.
+
+        A patron that acts on its own may ask a price for the whole, instead of sending a part.
+        """
         request, offers = self.request, []
         whole, restricted = self.contingent().troops, "guard_only" if self.may_attack else "no_combat"
         for name, part, caveat in (("all", 1.0, "no_caveat"), (restricted, 1.0, restricted), ("part", PART, "no_caveat")):
@@ -114,9 +125,19 @@ class Relief:
             alone = (yes if caveat == "no_caveat" else yes._replace(option=caveat),)
             orders = alone if self.is_own else (Order(yes.state, "contribute", caveat, request.subject), yes)
             offers.append(Offer(f"send:{name}", orders, sent))
+        if self.is_own and self.price()[0] >= LEAST_PRICE:
+            offers[-1] = Offer("send:at_a_price", (offers[0].orders[0]._replace(option="at_a_price"),), offers[0].contingent)
         if may_refuse and "no" in request.options:
             offers.append(Offer(f"{request.kind}:no", (answer_order(request, "no"),), None))
         return offers
+
+    def price(self) -> tuple[float, float]:
+        """Return the dependence that a patron would ask for its troops, and the chance that a computer state pays it."""
+        world, setting = self.game.space.fork().world, self.game.setting
+        crisis = open_crisis_index(self.game.space, self.crisis)
+        price = call(price_of_help, world, setting, world.crises[crisis], self.state, self.request.value)
+        world.crises["price"][crisis] = price
+        return price, call(judge_price, world, setting, crisis, self.state, self.request.value)[1]
 
     def weekly_upkeep(self, troops: float) -> float:
         """Return what some troops cost the seat once they are there, in million USD. The leading power pays a part."""
@@ -131,14 +152,14 @@ class Relief:
         game, draws = self.game, []
         fight = cast(Fight, Fight.of(game, self.crisis, str(self.request.state)))
         fight = fight._replace(space=fork_with_orders(fight.space, fight.setting, game.names, offer.orders))
-        fight.space.world.positions["asked_alone"][open_crisis_index(game.space, self.crisis), self.state] = 1
+        fight.space.world.positions["asked_alone"][open_crisis_index(game.space, self.crisis), self.state] = ASKED
         seen = fight.simulate(observe=lambda world, rows: draws.append(self._price_in(world, rows))).seen
         kept = float(seen[:, KEPT].mean())
         ground = 1.0 - kept if game.space.world.theatres["against"][self.slot] else kept
         return Prospect(ground, *np.mean(draws, axis=0).tolist())
 
-    def _price_in(self, world: World, seen: np.ndarray) -> tuple[float, float]:
-        """Return the seat's dead in some rollouts, and what it has paid in the world from which they began."""
+    def _price_in(self, world: World, seen: np.ndarray) -> tuple[float, float, float, float]:
+        """Return the last four fields of a `Prospect`, given some rollouts and the world from which they began."""
         guests = world.formations[self.slot, GUESTS]
         is_sent, shares = guests["deployment"] == self.request.subject, 1.0 * (guests["owner"] == self.state)
         if not shares[is_sent].any():  # small contingents share a formation
@@ -146,4 +167,12 @@ class Relief:
             shares[pooled] = world.contingents["troops"][self.force, self.state] / guests["men"][pooled]
         lost = np.maximum(0.0, seen[:, GUESTS_LOST : GUESTS_LOST + len(guests)].mean(axis=0) - guests["lost"])
         paid = self.game.space.world.states["treasury"][self.state] - world.states["treasury"][self.state]
-        return KILLED * float(lost @ shares), max(0.0, float(paid))
+        today, dead, host = (
+            self.game.space.world,
+            KILLED * float(lost @ shares),
+            world.theatre_sides["state"][self.slot, words.HOLDER],
+        )
+        office = today.outcomes["office"][self.state] - world.outcomes["office"][self.state]
+        office += call(cost_of_dead, world, self.game.setting, today.setbacks["fight_soldiers_lost"][self.state] + dead)
+        trust = TRUST_OF_FAVOUR * (today.pairs["debt"][host, self.state] - world.pairs["debt"][host, self.state])
+        return dead, max(0.0, float(paid)), float(office - today.outcomes["cost_of_war"][self.state]), float(trust)

@@ -4,6 +4,7 @@ import math
 from typing import NamedTuple
 
 from sim.game.cards import meter_causes
+from sim.game.core.added_crisis import SCORES
 from sim.game.core.goals import Goal
 from sim.game.core.meters import Cause, causes_of, explain_meters
 from sim.game.core.objectives import localised_text
@@ -11,6 +12,7 @@ from sim.game.core.story_readings import Indicator
 from sim.game.core.trust_ledger import TrustLedger
 from sim.game.diplomacy.deal_view import Deal
 from sim.game.forecasting.service import BRANCHES
+from sim.game.session import Game
 from sim.game.view.meters import METER_NAMES, MeterChange, round_causes
 from sim.game.view.subject import Subject, cached_until_change
 from sim.rules.compiler import call
@@ -162,6 +164,15 @@ def goal_text(names: Names, goal: Goal, text: object) -> str:
     """Return one of a goal's texts, such as its title, with its rival's name filled in; "" for None."""
     words = localise(names, text)
     return fill_placeholders(words, {"rival": names.text("states", names.state(goal.rival))}) if goal.rival else words
+
+
+def gauges_of(game: Game, seat: str) -> list[Goal]:
+    """Return the goals that a seat sees as gauges: those of a what-if's fight, until its story is over. Otherwise none."""
+    if not game.space.world.main_fight["has_gauges"].any():
+        return []
+    goals = game.goals(seat)
+    own = [goal for goal in goals if goal.name in SCORES and goal.since.toordinal() == game.first_day]
+    return own if len(own) == len(goals) else []
 
 
 def describe_condition(names: Names, goal: Goal) -> str:

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.game.battles.battle import RESERVES, suing_enemy
+from sim.game.battles.calls import is_call
 from sim.game.core.command_prices import price_of_commands
 from sim.game.core.forks import fork_with_orders
 from sim.game.core.standing_orders import HANDED_OVER, is_suing
@@ -116,11 +117,11 @@ class Wars(Subject):
         )
 
     def appeal(self) -> OpenDecision | None:
-        """Return the seat's open decision on an appeal to its alliance in the announced crisis, or None."""
+        """Return the seat's open decision on its first appeal to its alliance in the announced crisis, or None."""
         game = self.game
         alliance = game.names.organisations[game.space.world.now["focus"].item(0)]
         appeals = (one for one in game.waiting(str(self.seat)) if (one.kind, one.organisation) == ("appeal", alliance))
-        return next((one for one in appeals if self.is_announced(one.subject)), None)
+        return next((one for one in appeals if self.is_announced(one.subject) and not is_call(game, one)), None)
 
     @cached_until_change
     def last_votes(self) -> tuple[RulingView, ...]:
@@ -232,7 +233,7 @@ class Wars(Subject):
 
     def _describe_call_up(self, order: Order, side: int) -> tuple[Message, float]:
         """Say what a call-up costs. Also return its cost in office."""
-        office, will, readiness, _ = price_of_commands(self.game.space, self.game.setting, self.game.names, (order,), side)
+        office, will, readiness, *_ = price_of_commands(self.game.space, self.game.setting, self.game.names, (order,), side)
         sentences = [
             Message("{:,.0f} reservists join at once, half of them unfit to attack.", order.value),
             Message("Morale falls by {:.0f} points, and readiness at home by {:.0f}.", will, readiness),

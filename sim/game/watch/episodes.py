@@ -41,6 +41,7 @@ class Episode(NamedTuple):
         ending: The row of its outcome, or of its end if it was not fought out. None if it outlasts the logs.
         patron_sent: The row with which the council's leading power sent troops of its own, or None.
         own_help: Those troops, if any set out. They are no part of `contingents` or of the council's `answer`.
+        is_bought: Whether the target has paid a price in independence for them.
         has_rapid_force: Whether units of the rapid reaction force led a force for collective defence.
         arrived: The states whose first troops were there before the crisis ended.
         was_recalled: Whether a force of the council was ordered home, and so had set out.
@@ -56,6 +57,7 @@ class Episode(NamedTuple):
     ending: np.record | None
     patron_sent: np.record | None = None
     own_help: Contingent | None = None
+    is_bought: bool = False
     has_rapid_force: bool = False
     arrived: frozenset[int] = frozenset()
     was_recalled: bool = False
@@ -221,7 +223,7 @@ def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: 
     alone = [row for row in rows_of(events, kinds.E_TROOPS_ARRIVED, serial) if sent is not None and row["who"] == sent["who"]]
     return Episode(
         opening, council, appeal, own, forces, _contingents(arrivals), next(iter(endings), None), patron_sent=sent,
-        own_help=next(iter(_contingents(alone)), None),
+        own_help=next(iter(_contingents(alone)), None), is_bought=bool(rows_of(events, kinds.E_PRICE_PAID, serial)),
         has_rapid_force=any(rows_of(events, kinds.E_RAPID_FORCE_FIRST, int(force["subject"])) for force in forces),
         arrived=frozenset(int(row["who"]) for row in (*arrivals, *alone) if not endings or row["day"] <= endings[0]["day"]),
         was_recalled=any(rows_of(events, kinds.E_LEAVING, int(force["subject"])) for force in forces),

@@ -6,7 +6,7 @@ Screens refer to a portrait by a string: the name of a speaker in `assets/portra
 import pygame
 
 from sim.gui.kit.core import Ui
-from sim.gui.kit.portrait_drawing import EXPRESSIONS, Mood, portrait_asset, render_portrait
+from sim.gui.kit.portrait_drawing import EXPRESSIONS, Mood, portrait_asset, render_bust, render_portrait
 from sim.gui.kit.theme import Colour, mix_colours
 from sim.scenario.models.portraits import PortraitEntry
 
@@ -36,6 +36,12 @@ def read_face(face: str) -> tuple[PortraitEntry, Mood]:
 def portrait(face: str, hue: Colour, size: int, is_close: bool = False) -> pygame.Surface:
     """Render a `face` with the other arguments of `render_portrait`. Raises KeyError for an unknown speaker."""
     return render_portrait(*read_face(face), hue, size, is_close)
+
+
+def draw_bust(ui: Ui, face: str, x: float, y: float, size: float) -> None:
+    """Draw a person without a background. (`x`, `y`) is the top left corner."""
+    side = max(1, ui.px(size))
+    ui.put(ui.cache.get(("bust", face, side), lambda: render_bust(*read_face(face), ui.colours.blue, side)), x, y)
 
 
 def draw_face(ui: Ui, face: str, hue: Colour, x: float, y: float, size: float, flag: str = "") -> None:

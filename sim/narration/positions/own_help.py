@@ -37,7 +37,7 @@ class OwnHelp(NamedTuple):
 
     def describe(self) -> list[str]:
         """Return the decision, its reason and its chance, as dated lines."""
-        text, lead = f"{self.text} Its chance of sending them was {self.chance:.0%}.", f"{self.day}  "
+        text, lead = f"{self.text} Its chance of offering them was {self.chance:.0%}.", f"{self.day}  "
         return [*textwrap.wrap(text, WIDTH, initial_indent=lead, subsequent_indent=" " * len(lead)), ""]
 
 
@@ -49,7 +49,8 @@ def own_help_decisions(events: np.ndarray, names: Names) -> list[OwnHelp]:
 
 def _decision(weighed: np.record, rows: np.recarray, names: Names) -> OwnHelp:
     is_same = (rows["subject"] == weighed.subject) & (rows["day"] == weighed.day) & (rows["who"] == weighed.who)
-    sent = rows[is_same & np.isin(rows["kind"], (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY)) & (rows["organisation"] >= 0)][:1]
+    is_yes = np.isin(rows["kind"], (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_PRICE_ASKED))
+    sent = rows[is_same & is_yes & (rows["organisation"] >= 0)][:1]
     answer = sent[0] if len(sent) else weighed.copy()
     answer.kind = answer.kind if len(sent) else kinds.E_OWN_HELP_REFUSED
     motive = kinds.VOTE_TERMS[int(weighed.detail) - 1] if weighed.detail else None

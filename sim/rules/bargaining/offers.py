@@ -11,6 +11,7 @@ from sim.rules.vocab.calendar import year_of
 from sim.rules.world.calendars import use_visit
 from sim.rules.world.consultation import advance_answer, begin_question, end_question, is_consulted, note_chance, note_deal
 from sim.rules.world.deals import NO_OR_YES, is_vote, log_deal, open_deal, refuse, set_term, strike
+from sim.rules.world.gauges import charge_gauges
 from sim.rules.world.pools import open_decision, proposal_slot
 from sim.rules.world.rng import L_DEAL, derive_key, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
@@ -165,6 +166,9 @@ def conclude(world: WorldRows, setting: SettingRows, deal: int, is_accepted: boo
     """Strike an offer if it is accepted and still possible; otherwise record its refusal, which costs the proposer face."""
     if is_accepted and standing_obstacle(world, setting, deal) == deals.NO_OBSTACLE:
         strike(world, setting, deal)
+        for side in range(2):
+            office, independence = prices.bill_of_deal(world, setting, deal, side)
+            charge_gauges(world, world.promises[deal, side].debtor, office, independence)
     else:
         proposer = world.states[world.deals[deal].proposer]
         proposer.influence = max(0.0, proposer.influence - setting.parameters[0].deal_influence)

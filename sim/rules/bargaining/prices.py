@@ -17,7 +17,7 @@ from sim.rules.judgement.vote import leader_leaning, leaning_of, weigh
 from sim.rules.vocab import deals, kinds
 from sim.rules.vocab.arithmetic import clamp, exp, log, logistic, ratio
 from sim.rules.world.deals import MILLION, is_base, is_paid_in_money, is_vote
-from sim.rules.world.pools import clear_vote, deployment_slot, proposal_slot
+from sim.rules.world.pools import clear_vote, crisis_slot, deployment_slot, proposal_slot
 from sim.rules.world.promises import MIDDLING, discount_for_stakes, honour_of, weight_of_promise
 from sim.rules.world.queries import is_in_voting_body
 from sim.rules.world.row_types import SettingRows, WorldRows
@@ -182,3 +182,24 @@ def promise_cost(
         elif term == deals.OFFICE and goal.kind == term:
             cost += goal.weight
     return max(0.0, cost)
+
+
+@rule
+def bill_of_deal(world: WorldRows, setting: SettingRows, deal: int, side: int) -> tuple[float, float]:
+    """Return the office and the independence that one side of a deal costs its debtor in a what-if's game.
+
+    Money counts by what it is worth to the payer. A vote, a shorter mandate and troops for a force that is being raised show
+    in the fight itself.
+    """
+    p, record, promise = setting.parameters[0], world.deals[deal], world.promises[deal, side]
+    term, logits = promise.term, 0.0
+    if world.main_fight[0].has_gauges == 0:
+        return 0.0, 0.0
+    if side == deals.GIVE:
+        logits = ratio(record.money, unit_price(world, setting, record.giver))
+    if deals.SUPPORT <= term <= deals.BASE_CLOSED and (term != deals.TROOPS or promise.subject == 0):
+        logits += promise_cost(world, setting, record.organisation, promise.debtor, term, promise.subject, promise.value)
+    crisis = crisis_slot(world, world.main_fight[0].crisis)
+    is_target = crisis >= 0 and world.crises[crisis].target == promise.debtor  # nobody else has a gauge of independence
+    is_granted = is_target and term == deals.BASE_OPEN and world.bases[promise.subject].host == promise.debtor
+    return (0.0, p.gauge_promise * logits) if is_granted else (p.gauge_promise * logits, 0.0)

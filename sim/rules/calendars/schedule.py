@@ -15,6 +15,7 @@ from sim.rules.script.interpreter import open_crisis_of, truth
 from sim.rules.vocab import calendars, goals, kinds, law
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import log_event, schedule_wakeup
+from sim.rules.world.gauges import cost_of_defeat
 from sim.rules.world.rng import L_CALENDAR, normal, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -134,7 +135,9 @@ def continue_same_day(world: WorldRows, setting: SettingRows) -> None:
 @rule
 def appeal_as_planned(world: WorldRows, setting: SettingRows) -> None:
     """Ask for the troops that the state has prepared for, unless a player has decided on the appeal."""
-    plan, now = setting.calendar_plan[0], world.now[0]
+    plan, now, crisis = setting.calendar_plan[0], world.now[0], open_crisis_of(world, setting.calendar_plan[0].event, 0)
+    if crisis >= 0 and world.crises[crisis].second_appeal == kinds.SECOND_APPEAL_OFFERED:  # that is a risk, and so is weighed
+        return
     for question in range(now.decisions_used):
         decision = world.decisions[question]
         is_appeal = decision.serial > 0 and decision.kind == kinds.APPEAL and decision.subject == world.events[plan.event].crisis
@@ -178,12 +181,6 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
         appeal_as_planned(world, setting)
         charge_refused_ruling(world, setting)
         calendar.due = today + 1
-
-
-@rule
-def cost_of_defeat(setting: SettingRows, security: float) -> float:
-    """Return the office that a crisis costs if it leaves this much security."""
-    return setting.parameters[0].calendar_defeat * max(0.0, setting.parameters[0].calendar_safe - security)
 
 
 @rule

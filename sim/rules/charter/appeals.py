@@ -21,6 +21,7 @@ from sim.rules.charter.treaty_06_use_of_force import deciding_arbiter
 from sim.rules.compiler import rule
 from sim.rules.vocab import kinds, law
 from sim.rules.world.chronicle import log_event, new_serial
+from sim.rules.world.crises.appeals import count_places_lost, is_second_appeal
 from sim.rules.world.crises.cases import case_of
 from sim.rules.world.pools import close_decision, is_caused_by_government, open_proposal, refer_to, turn_to
 from sim.rules.world.queries import hearing_organisation, is_member
@@ -35,10 +36,16 @@ def hear_appeal(world, crisis, organisation, sought):
 
     Clauses 4.4, PK.1. Where no request is required, the council takes up an attack on a member without one.
     """
-    record = world.crises[crisis]
+    record, is_second = world.crises[crisis], world.crises[crisis].second_appeal == kinds.SECOND_APPEAL_OFFERED
+    if is_second and sought == kinds.NO_INSTRUMENT:  # the first answer stands, and has had its aftermath
+        record.second_appeal = kinds.NO_SECOND_APPEAL
+        return False
+    if is_second:
+        record.second_appeal, record.appeals, record.settled = kinds.SECOND_APPEAL_MADE, record.appeals + 1, 0
     note_breach(world, organisation, crisis)
     turn_to(record, organisation)
-    record.granted_so_far = kinds.NO_INSTRUMENT
+    record.granted_so_far = min(record.granted, sought - 1) if is_second else kinds.NO_INSTRUMENT  # nothing is granted twice
+    record.places_lost = max(record.places_lost, count_places_lost(world, record))
     if record.ruling == law.REJECTED:  # a new appeal renews the claim
         record.ruling = law.UNRULED
     if owes_help(world, organisation, crisis):
@@ -251,7 +258,8 @@ def table(world, crisis, council, rung, deadline, claim):
     mover = record.target if record.appeal == kinds.APPEAL_ASKED else world.organisations[record.organisation].chair
     step = rung if council == record.organisation else rung + len(kinds.HELP)
     is_ruling = claim != law.NO_FUNCTION
-    draw = 0 if record.kind == kinds.INSURGENCY else attempt  # else a government could wear down a veto by asking again
+    is_same_draw = record.kind == kinds.INSURGENCY or is_second_appeal(record)  # or asking again would wear down a veto
+    draw = 0 if is_same_draw else attempt
     motion = open_proposal(
         world,
         council,

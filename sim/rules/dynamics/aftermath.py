@@ -9,6 +9,7 @@ from sim.rules.compiler import rule
 from sim.rules.dynamics.escalation import is_attack
 from sim.rules.dynamics.own_help import awaits_patron, has_come_alone
 from sim.rules.dynamics.rupture import split_alliances
+from sim.rules.dynamics.second_appeal import note_refusal, reconsider
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import clamp, ratio, share
 from sim.rules.vocab.theatre import GOVERNMENT_FALLEN
@@ -105,6 +106,7 @@ def settle_answer(world, setting, crisis):
     if record.against == 0:  # otherwise the outcome decides whom the state thanks (`sim.rules.fights.consequences`)
         judge_by_parties(world, setting, crisis, lost, worth)
         remember_answers(world, setting, crisis)
+        note_refusal(world, setting, record)
 
 
 @rule
@@ -152,7 +154,7 @@ def settle_crisis(world, setting, crisis):
 def settle(world, setting):
     """End crises whose end date has come, apply the aftermath of answered appeals, and free finished crises.
 
-    A target that has one alliance's answer turns to its next.
+    A target that has one alliance's answer turns to its next, and one that has every answer may ask again.
     """
     today = world.now[0].day
     over = False
@@ -168,6 +170,8 @@ def settle(world, setting):
             if alliance >= 0 and not is_before_council(world, record.serial):
                 record.asked_below = alliance + 1
                 open_appeal(world, crisis, alliance)
+            elif record.settled == 1 and record.theatre >= 0 and record.stage == kinds.CRISIS_OPEN:
+                reconsider(world, setting, crisis)
             over = over or record.stage == kinds.CRISIS_ENDED
     if over:
         free_ended_crises(world)

@@ -9,7 +9,7 @@ from sim.rules.dynamics.escalation import ask_attacker, carry_out_escalations, i
 from sim.rules.dynamics.rupture import split_alliances
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import share
-from sim.rules.world.crises.appeals import has_force, is_losing_rising
+from sim.rules.world.crises.appeals import has_force, is_losing_rising, is_second_appeal
 from sim.rules.world.memberships import move_affinity, register_for_decay
 from sim.rules.world.military.belligerents import fighters_sent, is_joined
 from sim.rules.world.pools import ask_for_appeal, end_crisis, help_received
@@ -88,11 +88,12 @@ def ask_target(world, setting, crisis):
     """Let a target appeal again if the crisis is intense and near its peak, it got no troops, and enough time has passed.
 
     A government that is losing a rising may ask sooner and more often, also after a force has gone home. An outsider asks once.
+    `sim.rules.dynamics.second_appeal` has the appeal that follows the loss of a place.
     """
     p = setting.parameters[0]
     record = world.crises[crisis]
     has_asked = record.organisation >= 0 and record.sought != kinds.NO_INSTRUMENT
-    if has_asked and not is_member(world, record.organisation, record.target):
+    if (has_asked and not is_member(world, record.organisation, record.target)) or is_second_appeal(record):
         return
     if record.settled == 1 and is_desperate_to_ask(world, setting, record):
         ask_for_appeal(world, crisis)

@@ -123,13 +123,16 @@ def begin_withdrawal(world, setting, force):
 
 @rule
 def has_lost_purpose(world: WorldRows, force: int) -> bool:
-    """Return True for a force that is still on its way when the government that it was to help has fallen, or has won alone."""
+    """Return True for a force that is still on its way when the government that it was to help has fallen, or has won alone.
+
+    Peacekeepers come after a victory too, since their task is to keep the fighting from beginning again.
+    """
     deployment = world.deployments[force]
     crisis = crisis_slot(world, deployment.crisis) if deployment.stage == kinds.MOVING and deployment.side == HOLDER else -1
     if crisis < 0 or world.crises[crisis].against == 1:
         return False
     has_won = world.crises[crisis].outcome == HELD_OUT and deployment.arrives > world.now[0].day
-    return has_won or world.crises[crisis].outcome == GOVERNMENT_FALLEN
+    return (has_won and deployment.instrument != kinds.PEACEKEEPERS) or world.crises[crisis].outcome == GOVERNMENT_FALLEN
 
 
 @rule

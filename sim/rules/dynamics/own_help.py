@@ -6,9 +6,10 @@ flag and the other contingents, but not the patron. Its troops are an expedition
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.dynamics.logistics import dispatch
+from sim.rules.dynamics.patron_price import LEAST_PRICE, ask_price, lift_caveat, pay_price, price_of_help, waives_price
 from sim.rules.dynamics.staying import end_lapsed_force, force_awaiting
 from sim.rules.vocab import deeds, kinds
-from sim.rules.vocab.contingents import GUARD_ONLY, NO_CAVEAT, SEND, SEND_TO_GUARD
+from sim.rules.vocab.contingents import ASKED, GUARD_ONLY, HAS_REFUSED, NO_CAVEAT, NOT_ASKED, SEND, SEND_AT_A_PRICE, SEND_TO_GUARD
 from sim.rules.vocab.theatre import CHALLENGER, HOLDER
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.crises.expeditions import count_troops, open_own_help
@@ -45,14 +46,14 @@ def troops_to_add(world: WorldRows, setting: SettingRows, crisis: int, patron: i
 @rarely_called
 @rule
 def ask_patron(world: WorldRows, setting: SettingRows, crisis: int) -> bool:
-    """Ask the leading power, once in an invasion, whether it sends troops of its own by tomorrow. Return True if it was asked."""
+    """Ask the leading power, if its decision is due, whether it sends troops of its own by tomorrow. Return True if asked."""
     patron = patron_to_ask(world, setting, crisis)
     troops = troops_to_add(world, setting, crisis, patron) if patron >= 0 else 0.0
     if troops <= 0.0:
         return False
     question = ask_for_own_help(world, world.crises[crisis], patron, troops)
     if question >= 0:
-        world.positions[crisis, patron].asked_alone = 1
+        world.positions[crisis, patron].asked_alone = ASKED
     return question >= 0
 
 
@@ -71,7 +72,7 @@ def has_come_alone(world: WorldRows, crisis: int, patron: int) -> bool:
     is_refused = not kinds.PEACEKEEPERS <= world.crises[crisis].granted <= kinds.COLLECTIVE_DEFENCE
     return (
         is_refused
-        and world.positions[crisis, patron].asked_alone == 1
+        and world.positions[crisis, patron].asked_alone != NOT_ASKED
         and world.positions[crisis, patron].deed == deeds.SENT_TROOPS
     )
 
@@ -99,26 +100,72 @@ def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron:
     schedule_wakeup(world, world.now[0].day)
 
 
+@rarely_called
+@rule
+def take_patrons_answer(world: WorldRows, setting: SettingRows, question: int) -> None:
+    """Apply and close a patron's decision. The built-in judgement asks a price unless it waives that, and a player may."""
+    decision = world.decisions[question]
+    crisis, patron, option, troops = crisis_slot(world, decision.subject), decision.state, decision.option, decision.value
+    is_judged, lapsed = decision.chosen_by == kinds.BY_JUDGEMENT, force_awaiting(world, decision.serial)
+    close_decision(world, question)
+    is_over = is_moot(world, crisis, patron)
+    if lapsed >= 0:
+        end_lapsed_force(world, setting, lapsed, patron, troops if option >= SEND and not is_over else 0.0)
+    if lapsed >= 0 or is_over:
+        return
+    record = world.crises[crisis]
+    if option < SEND:
+        world.positions[crisis, patron].asked_alone = HAS_REFUSED
+        if fighters_sent(world, record, patron)[0] <= 0.0:
+            log_event(
+                world, kinds.E_OWN_HELP_REFUSED, who=patron, whom=record.target, organisation=record.organisation,
+                subject=record.serial,
+            )  # fmt: skip
+        return
+    has_price = option == SEND_AT_A_PRICE or (is_judged and not waives_price(world, setting, record, patron))
+    price = price_of_help(world, setting, record, patron, troops) if has_price else 0.0
+    if price >= LEAST_PRICE:
+        ask_price(world, record, patron, troops, price)
+    else:
+        send_own_troops(world, setting, crisis, patron, troops, caveat=GUARD_ONLY if option == SEND_TO_GUARD else NO_CAVEAT)
+
+
+@rarely_called
+@rule
+def take_hosts_answer(world: WorldRows, setting: SettingRows, question: int) -> None:
+    """Apply and close a host's reply to a price."""
+    decision = world.decisions[question]
+    crisis, patron, option, troops = crisis_slot(world, decision.subject), decision.whom, decision.option, decision.value
+    close_decision(world, question)
+    if is_moot(world, crisis, patron):
+        return
+    record = world.crises[crisis]
+    if option == 1:
+        pay_price(world, setting, record, patron)
+        if record.is_price_of_caveat == 1:
+            lift_caveat(world, record, patron)
+        else:
+            send_own_troops(world, setting, crisis, patron, troops, caveat=NO_CAVEAT)
+    else:
+        log_event(
+            world, kinds.E_PRICE_REFUSED, who=record.target, whom=patron, organisation=record.organisation, subject=record.serial
+        )
+    record.is_price_of_caveat = 0
+
+
+@rule
+def is_moot(world: WorldRows, crisis: int, patron: int) -> bool:
+    """Return True if the war or the patron has ended overnight, so that a decision on its help lapses."""
+    return crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0
+
+
 @rule
 def take_answers(world: WorldRows, setting: SettingRows) -> None:
-    """Apply and close the patrons' decisions that are due. One lapses if the war has ended overnight."""
+    """Apply and close the decisions of patrons and of their hosts that are due."""
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
-        if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.deadline <= world.now[0].day:
-            crisis, patron, is_sent = crisis_slot(world, decision.subject), decision.state, decision.option >= SEND
-            caveat = GUARD_ONLY if decision.option == SEND_TO_GUARD else NO_CAVEAT
-            lapsed = force_awaiting(world, decision.serial)
-            close_decision(world, question)
-            is_moot = crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0
-            if lapsed >= 0:
-                end_lapsed_force(world, setting, lapsed, patron, decision.value if is_sent and not is_moot else 0.0)
-            if lapsed >= 0 or is_moot:
-                continue
-            record = world.crises[crisis]
-            if is_sent:
-                send_own_troops(world, setting, crisis, patron, troops=decision.value, caveat=caveat)
-            elif fighters_sent(world, record, patron)[0] <= 0.0:
-                log_event(
-                    world, kinds.E_OWN_HELP_REFUSED, who=patron, whom=record.target, organisation=record.organisation,
-                    subject=record.serial,
-                )  # fmt: skip
+        if decision.serial > 0 and decision.deadline <= world.now[0].day:
+            if decision.kind == kinds.OWN_HELP:
+                take_patrons_answer(world, setting, question)
+            elif decision.kind == kinds.PRICE:
+                take_hosts_answer(world, setting, question)

@@ -27,6 +27,7 @@ def add_row(harvested: Harvest, number: int, serial: int) -> int:
     row = harvested.crises[index]
     row.serial, row.risk, row.first_asked, row.reaction = serial, history.NO_RISK, -1, kinds.NO_ESCALATION
     row.ended, row.outcome, row.chance, row.belief, row.dead, row.advance = 0, -1, 0.0, -1.0, 0.0, -1.0
+    row.bought, row.price = 0, 0.0
     for position in range(harvested.captures.shape[2]):
         harvested.captures[index, 0, position] = 0
         harvested.captures[index, 1, position] = 0
@@ -167,6 +168,8 @@ def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest
         row.advance = event.value
     elif event.kind == kinds.E_PLACE_FELL or event.kind == kinds.E_PLACE_RETAKEN:
         note_capture(harvested, index, event.kind == kinds.E_PLACE_RETAKEN, event.detail)
+    elif event.kind == kinds.E_PRICE_PAID or event.kind == kinds.E_CAVEAT_BOUGHT:
+        row.bought, row.price = 1 if event.kind == kinds.E_PRICE_PAID else row.bought, row.price + event.value
     elif event.kind == kinds.E_ESCALATED:
         row.reaction = kinds.DO_ESCALATE
     else:
@@ -180,6 +183,8 @@ def is_about_crisis(event: ChronicleRow) -> bool:
     if kind == kinds.E_CRISIS_OPENED or kind == kinds.E_APPEAL or kind == kinds.E_CRISIS_ENDED or kind == kinds.E_OUTCOME:
         return True
     if kind == kinds.E_PLACE_FELL or kind == kinds.E_PLACE_RETAKEN or kind == kinds.E_FRONT_CLOSED:
+        return True
+    if kind == kinds.E_PRICE_PAID or kind == kinds.E_CAVEAT_BOUGHT:
         return True
     if kind == kinds.E_ESCALATED:
         return event.organisation >= 0

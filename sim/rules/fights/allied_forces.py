@@ -198,6 +198,9 @@ def call_guests(world, setting, theatre):
                         arrive(world, setting, theatre, index, force=force, state=state)
                     elif formation.owner != state:
                         formation.owner = OF_SEVERAL
+                    elif formation.caveat != contingent.caveat:  # its government has lifted it
+                        formation.caveat = contingent.caveat
+                        take_task(world, theatre, formation, deployment.instrument)
                     add_contingent(world, setting, formation, force, state, need=contest.need)
     for index in range(words.FIRST[2], words.FIRST[3]):
         if world.formations[theatre, index].men == 0.0 and world.formations[theatre, index].deployment != 0:

@@ -11,7 +11,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.contingents import AS_ORDERED
-from sim.rules.world.calendars import charge_office
+from sim.rules.world.gauges import charge_call_up
 from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
 
 CALL_UP = 0.2
@@ -69,7 +69,7 @@ def assign(world, setting, theatre, state, place):
     side = world.theatre_sides[theatre, formation.side]
     side.will = share(side.will - WEAKNESS)
     side.reserve -= men
-    charge_office(world, state, setting.parameters[0].calendar_call_up * men / max(1.0, side.start))
+    charge_call_up(world, setting, state, men / max(1.0, side.start))
 
 
 @rule
@@ -141,7 +141,7 @@ def send_reserves(world, setting, theatre, side, men):
     if record.state >= 0:
         state = world.states[record.state]
         state.readiness = share(state.readiness - CALL_UP * sent / max(1.0, record.start))
-    charge_office(world, record.state, setting.parameters[0].calendar_call_up * sent / max(1.0, record.start))
+    charge_call_up(world, setting, record.state, sent / max(1.0, record.start))
 
 
 @rule

@@ -46,7 +46,7 @@ def close_theatre(world, setting, theatre, outcome):
         log_advance(world, theatre)
     record_setbacks(world, theatre)
     if contest.crisis == world.main_fight[0].crisis:
-        count_main_fight(world, theatre, stake_lost(world, theatre))
+        count_main_fight(world, setting, theatre, stake_lost(world, theatre))
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     crisis = crisis_slot(world, contest.crisis)
@@ -98,9 +98,8 @@ def take_turn(world, setting, theatre, crisis):
         log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
     report_losses(world, theatre)
     if contest.crisis == world.main_fight[0].crisis:
-        count_main_fight(
-            world, theatre, worth_occupied(world, theatre) if contest.is_front == 1 else ratio(contest.taken, contest.wanted)
-        )
+        lost = worth_occupied(world, theatre) if contest.is_front == 1 else ratio(contest.taken, contest.wanted)
+        count_main_fight(world, setting, theatre, lost)
     lose_patience(world, setting, theatre)
     is_opening = contest.is_front == 1 and contest.turn < words.DAILY  # others first judge an invasion by its size
     record.intensity = contest.level if is_opening else read_intensity(setting, contest)

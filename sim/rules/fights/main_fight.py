@@ -2,8 +2,11 @@
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.losses import KILLED
+from sim.rules.fights.setbacks import security_kept
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
+from sim.rules.vocab.calendars import FULL
+from sim.rules.world.gauges import cost_of_defeat
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 
@@ -20,7 +23,7 @@ def note_main_fight(world: WorldRows, setting: SettingRows, theatre: int) -> Non
 
 @rarely_called
 @rule
-def count_main_fight(world: WorldRows, theatre: int, lost: float) -> None:
+def count_main_fight(world: WorldRows, setting: SettingRows, theatre: int, lost: float) -> None:
     """Update the count. `lost` is the challenger's share of its objectives, of which it may have begun with some."""
     fight, contest, holder = world.main_fight[0], world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER]
     begun = contest.begun if contest.begun < contest.enough else 0.0
@@ -28,3 +31,25 @@ def count_main_fight(world: WorldRows, theatre: int, lost: float) -> None:
     fight.ground_taken = max(fight.ground_taken, fight.ground_lost)
     fight.army_lost = share(ratio(holder.lost + fight.recalled, fight.army))
     fight.deaths = KILLED * holder.lost + contest.civilians
+    if fight.has_gauges == 1:
+        update_gauges(world, setting, theatre)
+
+
+@rule
+def cost_of_dead(world: WorldRows, setting: SettingRows, dead: float) -> float:
+    """Return the office that its dead soldiers cost an attacker or an ally. A tenth of both sides' fighters cost half of it."""
+    return setting.parameters[0].gauge_start * ratio(dead, dead + 0.1 * world.main_fight[0].troops)
+
+
+@rule
+def update_gauges(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+    """Set the holder's security and each state's office to what they would be if the fight ended today."""
+    holder = world.theatre_sides[theatre, words.HOLDER].state
+    for state in range(world.states.shape[0]):
+        outcomes, cost = world.outcomes[state], cost_of_dead(world, setting, world.setbacks[state].fight_soldiers_lost)
+        if state == holder:
+            outcomes.security = FULL * security_kept(world, setting, theatre)
+            cost = cost_of_defeat(setting, outcomes.security)
+        before = min(FULL, outcomes.office + outcomes.cost_of_war)
+        outcomes.cost_of_war = min(cost, before)
+        outcomes.office = before - outcomes.cost_of_war

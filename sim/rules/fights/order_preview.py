@@ -44,7 +44,7 @@ SEEN = (
 - place0 to place4: each location's status after the next turn (`theatre.STATUSES`).
 - kept, left0 to left4: the holder's share of the stake, and each location's status, at the end.
 - turns: the turns fought by then, in all.
-- security: the factor on the holder's security, if it follows a calendar.
+- security: the factor on the holder's security, if it has gauges.
 - ousted: the chance that the outcome costs the holder's leader the office.
 - relieved: the days until half of the allied troops that were sent stand at their posts.
 - reached0 to fell4: the days until the challenger stands before each location, and until it holds it. `NEVER` if it does not.

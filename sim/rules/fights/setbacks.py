@@ -9,6 +9,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.world.calendars import has_calendar
 from sim.rules.world.facts import is_same_place
+from sim.rules.world.gauges import has_gauges
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 
@@ -67,13 +68,13 @@ def stake_lost(world: WorldRows, theatre: int) -> float:
 
 @rule
 def security_kept(world: WorldRows, setting: SettingRows, theatre: int) -> float:
-    """Return the share of its security that a fight leaves a holder that follows a calendar, by the ground lost and its own dead.
+    """Return the share of its security that a fight leaves a holder with gauges, by the ground lost and its own dead.
 
     Ground counts by the square of the intensity, which keeps a skirmish small beside a war. On a front, ground that was lost and
     won back counts half. Rebels are its own people.
     """
     p, contest, holder = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
-    if holder < 0 or not has_calendar(world, holder):
+    if not has_gauges(world, holder):
         return 1.0
     gravity, dead = share(contest.level / p.security_war), contest.dead + contest.civilians
     if world.theatre_sides[theatre, words.CHALLENGER].state >= 0:
@@ -86,7 +87,7 @@ def security_kept(world: WorldRows, setting: SettingRows, theatre: int) -> float
 
 @rule
 def lose_security(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Lower the holder's security to `security_kept`."""
+    """Lower the security of a holder that follows a calendar to `security_kept`."""
     holder = world.theatre_sides[theatre, words.HOLDER].state
-    if holder >= 0:
+    if holder >= 0 and has_calendar(world, holder):
         world.outcomes[holder].security *= security_kept(world, setting, theatre)

@@ -6,7 +6,7 @@ from sim.rules.judgement.consent import judge_consent
 from sim.rules.judgement.contribution import judge_contribution
 from sim.rules.judgement.escalation import judge_escalation, judge_reaction
 from sim.rules.judgement.membership import judge_invitation, judge_renewal
-from sim.rules.judgement.own_help import judge_own_help
+from sim.rules.judgement.own_help import judge_own_help, judge_price
 from sim.rules.judgement.pledges import SURELY, pledge
 from sim.rules.judgement.request import sought_by_target
 from sim.rules.judgement.vote import judge_vote, leader_leaning, note_position
@@ -86,6 +86,10 @@ def answer(world, setting, question):
         crisis = crisis_slot(world, decision.subject)
         if crisis >= 0:
             option, probability = judge_own_help(world, setting, crisis, decision.state)
+    elif decision.kind == kinds.PRICE:
+        crisis = crisis_slot(world, decision.subject)
+        if crisis >= 0:
+            option, probability = judge_price(world, setting, crisis, decision.whom, decision.value)
     elif decision.kind == kinds.CONSENT:
         option, probability = answer_consent(world, setting, question)
     elif decision.kind == kinds.ESCALATE:

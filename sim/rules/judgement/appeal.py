@@ -1,11 +1,11 @@
 """Whether a state in a crisis asks for help. `sim.rules.judgement.request` chooses the measure."""
 
-from sim.rules.compiler import entry, rule
+from sim.rules.compiler import entry, rarely_called, rule
 from sim.rules.judgement.character import loyalty_to
-from sim.rules.judgement.request import available_instrument, of_use, sought_by_target
+from sim.rules.judgement.request import available_instrument, expected_answer, of_use, sought_by_target, troops_to_seek
 from sim.rules.judgement.terms import is_attack_on_member, is_home_affair, is_internal, is_nonstate, is_troops, is_war, weight_of
 from sim.rules.vocab import kinds, questions
-from sim.rules.vocab.arithmetic import clamp, logistic, ratio
+from sim.rules.vocab.arithmetic import clamp, logistic, ratio, share
 from sim.rules.vocab.theatre import HOLDER
 from sim.rules.world.consultation import note_chance, noted
 from sim.rules.world.queries import in_force, is_member, member_count
@@ -129,6 +129,20 @@ def bilateral_support(world: WorldRows, organisation: int, state: int) -> float:
     return ratio(garrison, garrison + world.states[state].active_military)
 
 
+@rarely_called
+@rule
+def judge_second_appeal(world: WorldRows, setting: SettingRows, crisis: int, legal: int) -> tuple[int, float]:
+    """Decide whether a refused target asks for troops again. A second refusal is costly, so it needs some hope."""
+    record = world.crises[crisis]
+    troops = available_instrument(troops_to_seek(world, setting, crisis), legal)
+    hope = share(expected_answer(world, setting, crisis, troops) / setting.parameters[0].second_appeal_hope)
+    probability = hope * logistic(utility_of_asking(world, setting, crisis, troops)) if is_troops(troops) else 0.0
+    occasion = derive_key(record.occasion, record.places_lost, record.appeals)
+    u = random_uniform(world.now[0].seed, L_APPEAL, occasion, world.states[record.target].number, 0)
+    note_chance(world, troops, probability)
+    return (troops if u < probability else kinds.NO_INSTRUMENT), probability
+
+
 @entry
 def judge_appeal(world: WorldRows, setting: SettingRows, crisis: int, legal: int) -> tuple[int, float]:
     """Decide whether the target appeals. Return (instrument requested or 0, probability of appealing).
@@ -136,6 +150,8 @@ def judge_appeal(world: WorldRows, setting: SettingRows, crisis: int, legal: int
     `crisis` is a crisis index and `legal` a bit mask of the lawful instruments.
     """
     record = world.crises[crisis]
+    if record.second_appeal == kinds.SECOND_APPEAL_OFFERED:
+        return judge_second_appeal(world, setting, crisis, legal)
     probability = logistic(appeal_utility(world, setting, crisis))
     occasion = derive_key(record.occasion, 0, record.appeals)
     u = random_uniform(world.now[0].seed, L_APPEAL, occasion, world.states[record.target].number, 0)

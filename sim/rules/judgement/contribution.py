@@ -137,8 +137,18 @@ def chance_at(world: WorldRows, force: int, state: int, utility: float) -> float
 
 
 @rule
+def has_led_the_vote(world: WorldRows, force: int, state: int) -> bool:
+    """Return True for a leading power that has voted for a force. It weighed its own troops then, and so sends them."""
+    row = adopting_ruling(world, force)
+    is_leader = state == world.organisations[world.deployments[force].organisation].leading
+    return is_leader and row >= 0 and world.ruling_votes[row, state].choice == kinds.YES
+
+
+@rule
 def willingness(world: WorldRows, setting: SettingRows, force: int, state: int) -> float:
     """Return the probability that a government which is free to refuse sends its contingent."""
+    if has_led_the_vote(world, force, state):
+        return 1.0
     if is_unable(world, force, state):
         return 0.0
     return chance_at(world, force, state, contribution_utility(world, setting, force, state))
@@ -148,9 +158,9 @@ def willingness(world: WorldRows, setting: SettingRows, force: int, state: int) 
 def judge_contribution(world: WorldRows, setting: SettingRows, force: int, state: int) -> tuple[int, float]:
     """Return (option, probability of contributing), where option 1 sends the requested troops and 0 refuses.
 
-    A member that is boycotting, frozen or at war at home always refuses. This also sets the contingent's caveat, unless a player
-    has: the more narrowly a government says yes, the less its troops may do. One that is bound to send them against its will bars
-    them from combat.
+    A leading power that voted yes always sends them. Any other member that is boycotting, frozen or at war at home refuses. This
+    also sets the contingent's caveat, unless a player has: the more narrowly a government says yes, the less its troops may do.
+    One that is bound to send them against its will bars them from combat.
     """
     p, deployment, contingent = setting.parameters[0], world.deployments[force], world.contingents[force, state]
     utility, crisis = contribution_utility(world, setting, force, state), crisis_slot(world, deployment.crisis)
@@ -159,6 +169,7 @@ def judge_contribution(world: WorldRows, setting: SettingRows, force: int, state
     else:  # the crisis and its positions are gone
         u = random_uniform(world.now[0].seed, L_CONTRIBUTION, deployment.occasion, world.states[state].number, 0)
     probability = 0.0 if is_unable(world, force, state) else chance_at(world, force, state, utility)
+    probability = 1.0 if has_led_the_vote(world, force, state) else probability
     if contingent.caveat_ordered == 0:
         if u >= probability or u >= chance_at(world, force, state, utility - p.caveat_no_combat):
             contingent.caveat = contingents.NO_COMBAT

@@ -132,6 +132,13 @@ def troops_on_ladder(world: WorldRows, crisis: int, wanted: int) -> int:
 
 
 @rule
+def troops_to_seek(world: WorldRows, setting: SettingRows, crisis: int) -> int:
+    """Return the kind of troops for which a target asks when nothing less will do."""
+    wanted = wanted_instrument(setting, world.crises[crisis], 1.0)
+    return troops_on_ladder(world, crisis, wanted if is_troops(wanted) else kinds.COLLECTIVE_DEFENCE)
+
+
+@rule
 def available_instrument(wanted: int, legal: int) -> int:
     """Return the highest measure at or below `wanted` in the bit mask `legal`, or 0 if there is none."""
     for instrument in range(wanted, 0, -1):

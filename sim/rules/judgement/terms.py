@@ -284,13 +284,19 @@ def home_opinion(world, setting, organisation, voter, weight):
 
 
 @rule
+def new_evidence(setting: SettingRows, crisis: CrisisRow) -> float:
+    """Return what a lost town adds to the case of a second appeal in a war. A ruling sees it in the crisis's scale."""
+    return setting.parameters[0].lost_town_evidence if crisis.second_appeal > 0 and is_war(crisis.kind) else 0.0
+
+
+@rule
 def legality(world, setting, crisis, instrument, weight):
     """Strength of the legal case: clear facts, treaty territory, an agreed border, and no provocation by the target.
 
     Troops for a member also need a case for which the charter allows troops.
     """
     p = setting.parameters[0]
-    quality = 2.0 * crisis.clarity - 1.0
+    quality = 2.0 * (crisis.clarity + new_evidence(setting, crisis)) - 1.0
     if crisis.treaty_territory == 0:
         quality -= p.legality_off_territory
     is_disputed = crisis.delimited == 0 and crisis.ruling != law.UPHELD

@@ -19,14 +19,14 @@ from sim.rules.orders.initiatives import OPTIONS, Ask, take_initiative
 from sim.rules.orders.lift_orders import take_assignment
 from sim.rules.orders.prices import today
 from sim.rules.vocab import kinds
-from sim.rules.vocab.contingents import FIRST_CAVEAT, SEND_TO_GUARD
+from sim.rules.vocab.contingents import FIRST_CAVEAT, SEND_AT_A_PRICE, SEND_TO_GUARD
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
 from sim.utils.language.messages import Message
 
 ANSWERS = (
     kinds.APPEAL, kinds.VOTE, kinds.CONTRIBUTE, kinds.CONSENT, kinds.ESCALATE, kinds.RENEW, kinds.SIGN_TREATY, kinds.CHOOSE,
-    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT, kinds.PHONE, kinds.OWN_HELP,
+    kinds.DEAL, kinds.KEEP, kinds.VISIT, kinds.CALL, kinds.SUMMIT, kinds.PHONE, kinds.OWN_HELP, kinds.PRICE,
 )  # fmt: skip
 """Kinds of decision that are opened with a deadline. An invitation to join is answered in the same way."""
 
@@ -220,7 +220,7 @@ def answer(space: StateBuffer, place: int, ask: Ask, by: int) -> Refusal | None:
     rows = space.world.decisions
     legal, asked = int(rows["legal"][place]), float(rows["value"][place])
     if ask.kind == kinds.OWN_HELP and rows["serial"][place] not in space.world.deployments["awaited_decision"]:
-        legal |= 1 << SEND_TO_GUARD  # troops that only stay on keep the caveat that they have
+        legal |= 1 << SEND_TO_GUARD | 1 << SEND_AT_A_PRICE  # troops that only stay on keep the terms that they have
     if (legal >> ask.option) & 1 == 0:
         name, lawful = OPTIONS[ask.kind][ask.option], ", ".join(option_names(ask.kind, legal))
         return Refusal(None, Message("{} is not available to this state here; available: {}", name, lawful))

@@ -51,6 +51,7 @@ OPTIONS: dict[int, tuple[str, ...]] = {
     kinds.VOTE: kinds.CHOICES,
     kinds.CONTRIBUTE: contingents.ORDERS,
     kinds.OWN_HELP: contingents.OWN_HELP_ORDERS,
+    kinds.PRICE: NO_OR_YES,
     kinds.CONSENT: NO_OR_YES,
     kinds.ESCALATE: kinds.ESCALATIONS,
     kinds.RENEW: NO_OR_YES,

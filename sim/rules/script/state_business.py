@@ -73,7 +73,7 @@ def is_about_crisis(world: WorldRows, question: int, serial: int) -> bool:
     if kind == kinds.CONSENT:
         return decision.organisation >= 0 and decision.subject == serial
     is_of_parties = kind == kinds.APPEAL or kind == kinds.ESCALATE or kind == kinds.COMMAND
-    return (is_of_parties or kind in (kinds.MEDIATE, kinds.SPEAK, kinds.OWN_HELP)) and decision.subject == serial
+    return (is_of_parties or kind in (kinds.MEDIATE, kinds.SPEAK, kinds.OWN_HELP, kinds.PRICE)) and decision.subject == serial
 
 
 @rule

@@ -26,9 +26,13 @@ ORDERS = ("no", "yes", *CAVEATS, "unit", "offer_lift", "withdraw_lift")
 FIRST_CAVEAT = 2
 UNIT, OFFER_LIFT, WITHDRAW_LIFT = range(5, 8)
 
-OWN_HELP_ORDERS = ("no", "yes", "guard_only")
-"""The options of an `own_help` order. The last is a yes with that caveat, and is not listed among a decision's options."""
-SEND, SEND_TO_GUARD = 1, 2
+OWN_HELP_ORDERS = ("no", "yes", "guard_only", "at_a_price")
+"""The options of an `own_help` order. The last two are a yes with a condition, and are not listed among a decision's options."""
+SEND, SEND_TO_GUARD, SEND_AT_A_PRICE = 1, 2, 3
+
+PATRON_STAGES = ("not_asked", "asked", "due_again", "refused")
+"""Where a patron stands on its own help in a crisis. It is due again when its ally has lost another place."""
+NOT_ASKED, ASKED, DUE_AGAIN, HAS_REFUSED = range(4)
 
 AS_ORDERED, AFTER_LOSSES = range(2)
 """Why an expedition's contingent leaves: the `detail` of `E_TROOPS_RETURNED`."""

@@ -940,6 +940,27 @@ E_CHARACTER = event(
     "the new government of {who} is {detail|like the old one}",
     detail="character", is_quiet=True,
 )
+E_PRICE_ASKED = event(
+    "price asked", "forces",
+    "{who} offers {whom|an ally} more help by {troops|0} troops, at a price in independence",
+    is_quiet=True,
+)
+E_PRICE_PAID = event(  # `value` is the dependence that is added
+    "price paid", "forces",
+    "{who} pays for the troops of {whom|an ally} with a treaty that makes it more dependent for good",
+)
+E_PRICE_REFUSED = event(
+    "price refused", "forces",
+    "{who} refuses the price that {whom|an ally} asks for more help",
+)
+E_CAVEAT_BOUGHT = event(  # `value` is the dependence that is added
+    "caveat bought", "forces",
+    "{whom|an ally} lets its troops attack, and {who} pays with a treaty that makes it more dependent for good",
+)
+E_REFUSED_AGAIN = event(
+    "refused again", "crises",
+    "the second refusal by {organisation|its alliance} weakens the government of {who}",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

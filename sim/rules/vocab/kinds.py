@@ -258,6 +258,7 @@ DECISION_KINDS = (
     "garrison",
     "finance",
     "own_help",
+    "price",
 )
 """The kinds of decision, which are the only ways in which a government acts.
 
@@ -270,6 +271,7 @@ A user's agent answers in advance with `attack` and with `reply` (to an offer), 
 `assign` shares a state's lift between its supply lines and its troops.
 `garrison` and `finance` are the orders for a garrison and for a budget (`sim.rules.vocab.finance`).
 `own_help` answers whether a leading power sends troops to an invaded ally without its council (`sim.rules.dynamics.own_help`).
+`price` is an invaded state's reply to help that is offered at a price in independence (`sim.rules.dynamics.patron_price`).
 """
 (
     NO_DECISION,
@@ -307,7 +309,12 @@ A user's agent answers in advance with `attack` and with `reply` (to an offer), 
     GARRISON,
     FINANCE,
     OWN_HELP,
-) = range(35)
+    PRICE,
+) = range(36)
+
+SECOND_APPEAL_STAGES = ("none", "offered", "made", "answered")
+"""How far a refused state has got with its one further appeal. After it has declined, the stage is `none` again."""
+NO_SECOND_APPEAL, SECOND_APPEAL_OFFERED, SECOND_APPEAL_MADE, SECOND_APPEAL_ANSWERED = range(4)
 
 ASSIGNMENTS = ("line", "ministers", "troops")
 """The options of `assign` (`sim.rules.orders.lift_orders`)."""

@@ -32,13 +32,6 @@ def is_chapter(world: WorldRows, setting: SettingRows, serial: int) -> bool:
 
 
 @rule
-def charge_office(world: WorldRows, state: int, points: float) -> None:
-    """Take points of office from a state, if it follows a calendar."""
-    if state >= 0 and has_calendar(world, state):
-        world.outcomes[state].office = max(0.0, world.outcomes[state].office - points)
-
-
-@rule
 def visits_left(world: WorldRows, state: int) -> int:
     """Return a state's stock of visits. A state with a calendar has none but those that the calendar schedules."""
     if has_calendar(world, state):

@@ -318,6 +318,11 @@ class CrisisRow:
     idle_troops: float
     target_away: float
     aggressor_away: float
+    refused_by: int
+    second_appeal: int
+    places_lost: int
+    price: float
+    is_price_of_caveat: int
 
 
 class ActorRow:
@@ -638,6 +643,7 @@ class PositionRow:
     deed: int
     entry: float
     asked_alone: int
+    has_priced_caveat: int
 
 
 class UnitRow:
@@ -1127,6 +1133,7 @@ class MainFightRow:
     ground_lost: float
     ground_taken: float
     deaths: float
+    has_gauges: int
 
 
 class PlaceRow:
@@ -1344,6 +1351,7 @@ class OutcomeRow:
     has_heard_rival: int
     saved_stance: float
     saved_debt: float
+    cost_of_war: float
 
 
 class ChapterRow:
@@ -2223,6 +2231,9 @@ class ParameterRow:
     calendar_objection: float
     calendar_gift: float
     calendar_applause: float
+    gauge_start: float
+    gauge_call_up: float
+    gauge_promise: float
     security_war: float
     security_dead: float
     finance_influence: float
@@ -2254,6 +2265,13 @@ class ParameterRow:
     contribute_abandoned: float
     relief_days: float
     own_help: float
+    patron_price: float
+    price_waived_stake: float
+    price_need: float
+    price_aversion: float
+    lost_town_evidence: float
+    second_appeal_hope: float
+    second_refusal: float
     reinforcement: float
     deterrence_charter_cases: float
     deterrence_plain_reading: float

@@ -41,8 +41,8 @@ def variant(events: dict, **options) -> Start:
 
 
 def september(start: Start, runs: int, skipped: int = 0) -> tuple[float, ...]:
-    """Return the share of runs with the attack; and in those, of upheld claims, the alliance's troops, any, and expected ones."""
-    event, upheld, expected, sent, helped = start.names.event(SEPTEMBER), [], [], [], []
+    """Return the share of runs with the attack; in those, of upheld claims, and of allied, any, bought and expected troops."""
+    event, upheld, expected, sent, helped, bought = start.names.event(SEPTEMBER), [], [], [], [], []
     for seed in range(skipped + 1, skipped + runs + 1):
         run = Run(start, seed)
         rows, rulings = run.finish()
@@ -54,7 +54,8 @@ def september(start: Start, runs: int, skipped: int = 0) -> tuple[float, ...]:
         later = rows[(rows["whom"] == start.names.state("ARM")) & (rows["day"] >= run.space.world.events["last_day"][event])]
         sent.append(bool((later["kind"] == kinds.E_ARRIVED).any()))
         helped.append(sent[-1] or bool(((later["kind"] == kinds.E_TROOPS_SENT) & (later["organisation"] >= 0)).any()))
-    return len(sent) / runs, *(fmean(values or [0.0]) for values in (upheld, sent, helped, expected))
+        bought.append(bool(((rows["kind"] == kinds.E_PRICE_PAID) & (rows["who"] == start.names.state("ARM"))).any()))
+    return len(sent) / runs, *(fmean(values or [0.0]) for values in (upheld, sent, helped, bought, expected))
 
 
 def measure_september(runs: int) -> Figure:
@@ -64,7 +65,7 @@ def measure_september(runs: int) -> Figure:
         for title, events in WORLDS.items()
         for rule, change in (("Consensus", {}), ("Majority", MAJORITY))
     ]
-    head = ["World", "Rule", *SHARES, "CSTO or Russian troops come", "Azerbaijan expects troops"]
+    head = ["World", "Rule", *SHARES, "CSTO or Russian troops come", "Armenia pays Russia", "Azerbaijan expects troops"]
     return Figure(
         table(head, rows),
         f"{runs:,} runs of each. The council's answer is a share of its rulings, and troops are a share of the attacks.",

@@ -31,10 +31,9 @@ def careful(at):
 
     def value(plan):
         outlook = war.outlook(plan)
-        if at.game.scenario.calendar is None:
-            return outlook.ground - outlook.ousted - 3 * outlook.dead / war.fight.sides["start"].sum()
-        security = 100 * outlook.security
-        return security - p["calendar_defeat"] * max(0, p["calendar_safe"] - security) - war.price(plan).office
+        security, price = 100 * outlook.security, war.price(plan)
+        risk = (plan.kind == "appeal") * war.price_of_refusal * (1 - war.chance_of_troops)
+        return security - p["calendar_defeat"] * max(0, p["calendar_safe"] - security) - price.office - price.independence - risk
 
     return max(war.plans, key=value).id
 

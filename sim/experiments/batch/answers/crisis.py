@@ -289,6 +289,8 @@ class CrisisWords:
             yield f"An alliance's troops come {self._among(voted)}."
         if (added := self.entry["forces"].get("own_help", 0) - alone) >= OFTEN * self.total:
             yield sentence_case(f"{self._patron()} sends more than its contingent {self._among(added)}.")
+        if bought := course.get("help_bought"):
+            yield sentence_case(f"{self._patron()} is paid for its own troops, in independence, {self._among(bought)}.")
         lesser = [one for one in self.help() if one.tone not in ("troops", "own_help", "nothing") and one.value >= OFTEN]
         if lesser:
             yield f"Help short of troops: {', '.join(map(str, lesser))}."

@@ -4,7 +4,15 @@ from collections.abc import Callable
 
 import numpy as np
 
-from sim.experiments.batch.council.crisis_answers import crisis_keys, decision_keys, is_grant, run_of, was_adopted, was_voted_on
+from sim.experiments.batch.council.crisis_answers import (
+    crisis_keys,
+    crisis_runs,
+    decision_keys,
+    is_grant,
+    run_of,
+    was_adopted,
+    was_voted_on,
+)
 from sim.experiments.batch.worker import RunResults
 from sim.rules.vocab import kinds
 
@@ -107,3 +115,8 @@ def rapid_force_arrivals(chunk: RunResults) -> np.ndarray:
 def own_help_arrivals(chunk: RunResults) -> np.ndarray:
     """Count the forces that a patron sent on its own and that reached their host, in any alliance."""
     return (chunk.kept & (chunk.deployments["patron"] >= 0) & (chunk.deployments["arrived"] > 0)).sum(axis=1)
+
+
+def help_bought(chunk: RunResults) -> np.ndarray:
+    """Count the crises whose target paid a price in independence for a patron's own troops."""
+    return np.bincount(crisis_runs(chunk)[chunk.crises["bought"] == 1], minlength=len(chunk.runs))

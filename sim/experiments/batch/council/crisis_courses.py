@@ -27,6 +27,7 @@ BALLOTS = ("yes", "abstain", "no")
 CLASSES = tuple(HELP)
 FACTS = (
     "date", "ended", "aggressor", "appealed", "organisation", "sought", "troops_arrived", "own_help_arrived", "outcome", "dead",
+    "help_bought",
 )  # fmt: skip
 
 
@@ -42,6 +43,7 @@ class Course:
         help = "troops" if crisis["troops_arrived"] else "own_help" if crisis["own_help_arrived"] else "none"
         answer = self._add_appeal(crisis, motions) if crisis["appealed"] else "no_appeal"
         self.counts["aggressors",][crisis["aggressor"]] += 1
+        self.counts["bought",][crisis["help_bought"]] += 1
         self._add_forces(crisis, [force for force in forces if force["arrived"] is not None])
         if answer == "granted" and help != "troops":
             self._add_absence(crisis, motions, forces)
@@ -135,6 +137,7 @@ class Course:
             "council": request[0],
             "request": request[1],
             "appeals": appeals,
+            "help_bought": self.counts["bought",][True],
             **{name: self.ranked(name, request) for name in ("measures", "answers", "bars", "blockers", "verdicts")},
             "opponents": {
                 state: {"count": count, "motive": next(iter(self.ranked("doubts", request, state)))}

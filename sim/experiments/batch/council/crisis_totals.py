@@ -100,8 +100,9 @@ def seed_parts(folder: Path) -> Iterator[pl.Expr]:
 
 
 def with_own_help(crises: pl.LazyFrame) -> pl.LazyFrame:
-    """Return a table of crises with the column `own_help_arrived`. Before format 5, no patron came on its own."""
-    return crises if "own_help_arrived" in crises.collect_schema() else crises.with_columns(own_help_arrived=pl.lit(False))
+    """Return a table of crises with the columns on own help. Before format 5 no patron came, and before 7 none asked a price."""
+    lacking = {"own_help_arrived", "help_bought"}.difference(crises.collect_schema())
+    return crises.with_columns(**dict.fromkeys(sorted(lacking), pl.lit(False)))
 
 
 def strength_of(column: str) -> pl.Expr:

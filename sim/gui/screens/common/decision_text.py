@@ -98,6 +98,10 @@ def council_words(view: GameQueries, entry: dict[str, Any]) -> str:
 def contingent_words(view: GameQueries, entry: dict[str, Any]) -> str:
     """Describe a logged order that sends or arranges a contingent. Empty for other orders."""
     option, value = str(entry["option"]), float(entry.get("value") or 0.0)
+    if entry["kind"] == "price":
+        return translate("Pay for more help" if option == "yes" else "No price is paid")
+    if option == "at_a_price":
+        return translate("Ask a price")
     if entry["kind"] not in ("contribute", "own_help"):
         return ""
     if (entry["kind"], option) == ("own_help", "guard_only"):

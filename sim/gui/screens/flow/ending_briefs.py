@@ -120,7 +120,7 @@ def own_headline(game: Game, state: str) -> tuple[str, str]:
         headline = translate("Your war in {state}", state=other) if is_mine else translate("War with {state}", state=other)
         dead = translate("{n} people have died in it.", n=format_number(war.dead))
         return headline, f"{dead} {words}".strip()
-    if named is not None and named.name == "hold" and named.is_won and _is_attack_defeated(game):
+    if named is not None and named.name in ("security", "hold") and named.is_won and _is_attack_defeated(game):
         return translate("The defenders prevail"), translate("No ground stays lost.")
     if has_own_story and (places := list_names(lost_in_main_fight(game), chosen["language"])):
         words = f"{words} {translate('The attackers keep {places}.', places=places)}".strip()

@@ -1,11 +1,12 @@
 """The days of a player's fights, shown between the other beats of its game."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from sim.game.battles.fight_day import FightDay
 from sim.game.battles.turning_points import TurningPoint
 from sim.game.briefs.dispatches import Dispatch
 from sim.game.briefs.war_reports import turning_words
+from sim.game.turns.questions import Turn
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.war.news import toll_words
@@ -32,6 +33,13 @@ class FightNews:
         """The mornings that have been shown since each fight's last question."""
         self._names: dict[int, dict[int, str]] = {}
         self._reports: dict[int, str] = {}
+        self._taken: list[tuple[int, int, str, str]] = []
+
+    def note_taken(self, taken: Mapping[tuple[int, int, Turn], tuple[str, str]], branch: int) -> None:
+        """Note the answers that ministers have given on a branch (`WarDecisions.taken`). Each becomes a dispatch."""
+        own = [(turn, day, words) for (number, day, turn), words in taken.items() if number == branch]
+        self.seats |= {int(turn.subject): turn.seat for turn, _, _ in own}
+        self._taken = [(int(turn.subject), day, *words) for turn, day, words in own]
 
     def report(self, crisis: int, point: TurningPoint) -> str:
         """Return why a fight has come to a turning point since the last report."""
@@ -64,7 +72,13 @@ class FightNews:
             if beat is not None and (war := beat.stage.war) is not None:
                 self._days.setdefault(crisis, []).extend(day for day in war.days if day.outcome == RUNNING)
                 self._names[crisis] = {town.index: town.called for town in war.geography.towns}
-                news = self._dispatches[crisis] = (*self._dispatches.get(crisis, ()), *war.dispatches)
+                fresh = [
+                    Dispatch(title, reason, war.side, day=day, morning=min(one.day for one in war.days if one.day > day))
+                    for serial, day, title, reason in self._taken
+                    if serial == crisis and war.days[0].day <= day < war.days[-1].day
+                ]
+                fresh = sorted((*fresh, *war.dispatches), key=lambda one: one.morning)
+                news = self._dispatches[crisis] = (*self._dispatches.get(crisis, ()), *fresh)
                 war = war._replace(dispatches=news, last_day=min(war.last_day, self._last_day))
                 yield beat._replace(stage=beat.stage._replace(war=war))
 

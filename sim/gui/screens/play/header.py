@@ -19,6 +19,7 @@ from sim.game.view.situation import (
     format_indicator,
     format_money,
     format_points,
+    gauges_of,
     goal_text,
     localise,
 )
@@ -84,10 +85,12 @@ class Header(NamedTuple):
     flag: str
     gauges: tuple[Gauge, ...]
     course: tuple[Chapter, ...] = ()
+    is_scored: bool = False
+    """Whether its gauges with a level make up the score."""
 
 
 def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
-    """Return a player's header: the outcomes of its calendar, or else the meters and means of a game with cards."""
+    """Return a player's header: the gauges of its calendar or what-if, or else the meters and means of a game with cards."""
     seen, names, gauges = SeatView(game, seat), game.names, []
     course = seen.calendar.chapters() if seen.calendar.exists else ()
     if seen.calendar.exists:
@@ -95,6 +98,10 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
         shown = [*levels][seen.calendar.stage != "closed" :]  # security is counted at the end
         gauges = [Gauge(id, translate(OUTCOME_NAMES[id]), f"{levels[id]:.0f}", levels[id]) for id in shown]
         gauges += _indicator_gauges(game, seen.situation.indicators(), 1) if seen.calendar.stage == "open" else []
+    elif goals := gauges_of(game, seat):
+        for goal in goals:
+            label, level = goal_text(names, goal, goal.title), 100.0 * goal.value
+            gauges.append(Gauge(goal.name, label, f"{level:.0f}", level, causes=Tip(label, note=describe_condition(names, goal))))
     elif seat in game.cabinets:
         means, unit = seen.situation.resources(), game.cabinets[seat].cash_unit
         moved = {shift.level: shift for shift in shifts}
@@ -113,8 +120,8 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
         influence, money = (free(game.space, game.setting, names.state(seat)) for free in (free_influence, free_money))
         gauges.append(Gauge("influence", translate("Influence"), f"{influence:.0f}"))
         gauges.append(Gauge("money", translate("Money"), dollars(money)))
-    name = sentence_case(names.text("states", names.state(seat)))
-    return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges), tuple(course))
+    name, is_scored = sentence_case(names.text("states", names.state(seat))), seen.calendar.exists or bool(gauges_of(game, seat))
+    return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges), tuple(course), is_scored)
 
 
 def _meter_gauge(id: str, level: float, shift: Shift | None, causes: Tip) -> Gauge:
@@ -208,12 +215,12 @@ def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False, wi
             room = box.w - ui.text(box.right, box.y - 1.0, gauge.value, 20, c.text, "bold", "right") - 4.0
             ui.text(box.x, box.y + 4.0, gauge.label, ui.fitting(gauge.label, 15, room, least=14), c.second, most=room)
             bar = Box(box.x, box.y + 29.0, box.w, 7.0)
-            if gauge.id in METER_NAMES:
+            if gauge.id in METER_NAMES and not header.is_scored:
                 bar = bar._replace(w=bar.w - 16.0)
             if gauge.trend is not None:
                 ui.text(box.right, box.y + 22.0, gauge.trend[0], 15, getattr(c, gauge.trend[1]), "bold", "right")
             ui.box(bar, c.raised, 3)
-            ui.box(bar._replace(w=max(4.0, bar.w * gauge.level / 100.0)), getattr(c, TONES[gauge.id]), 3)
+            ui.box(bar._replace(w=max(4.0, bar.w * gauge.level / 100.0)), getattr(c, TONES.get(gauge.id, "good")), 3)
         ui.hit(id := f"play.gauge.{gauge.id}", box, focusable=is_focusable, text=f"{gauge.label}: {gauge.value}")
         ui.focus_ring(id, box)
         explain(ui, id, box, partial(_tip_of, gauge))

@@ -12,6 +12,7 @@ from sim.game.session import Game
 from sim.game.turns.questions import PLAN, VOTE, Question
 from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.calendar import Calendar
+from sim.game.view.situation import gauges_of
 from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
 from sim.game.watch.played import PlayedStory
 from sim.game.watch.story import Story
@@ -89,6 +90,8 @@ class Narration:
         """The beats that need not be shown any more, by the serial of their crisis."""
         self._forces = {episode.serial: _forces_of(episode) for episode in self.story.episodes}
         """What each crisis's deployment has shown. It is shown again when the other kind of force follows."""
+        self._roll_calls: dict[int, int] = {}
+        """For each crisis, the appeal whose roll call has been shown. A second appeal has its own."""
         self._results = {state: len(cabinet.ledger.told) for state, cabinet in game.cabinets.items()}
         self._goals = {key for key, _ in self._decided_goals()}
         self._asked: tuple[str, int, int] | None = None
@@ -111,6 +114,8 @@ class Narration:
         self.story.involved.update(brief.crisis for brief in question.briefs)
         if question.kind == PLAN:
             self.fights.seats[int(question.turn.subject)] = question.seat
+        elif any(move.id.startswith("send:") for move in question.answers):  # an ally may never be asked for a plan
+            self.fights.seats[question.briefs[0].crisis] = question.seat
         if question.kind == VOTE:
             self._motions.add(int(question.turn.subject))
         calendar = calendar_of(self.game, question.seat)
@@ -259,6 +264,8 @@ class Narration:
     def _shifts(self, question: Question | None) -> tuple[Shift, ...]:
         if question is None or question.kind == PLAN or (before := self._meters.get(question.seat)) is None:
             return ()
+        if gauges_of(self.game, question.seat):  # they take the place of the meters
+            return ()
         self._meters[question.seat] = record_meters(self.game, question.seat)
         return tuple(shifts_between(self.game, before, self._meters[question.seat]))
 
@@ -308,6 +315,9 @@ class Narration:
             if self._forces.get(episode.serial) != _forces_of(episode):
                 self._forces[episode.serial] = _forces_of(episode)
                 self._shown.discard((episode.serial, DEPLOYMENT))
+            if self._roll_calls.setdefault(episode.serial, _attempt_of(episode)) < _attempt_of(episode):
+                self._roll_calls[episode.serial] = _attempt_of(episode)
+                self._shown.discard((episode.serial, ROLL_CALL))
             if due := [name for name in self._due(episode) if (episode.serial, name) not in self._shown]:
                 self._shown |= {(episode.serial, name) for name in due}
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
@@ -351,6 +361,10 @@ class Narration:
 
 def _forces_of(episode: Episode) -> tuple[bool, bool]:
     return bool(episode.contingents), episode.own_help is not None
+
+
+def _attempt_of(episode: Episode) -> int:
+    return 0 if episode.roll_call is None else int(episode.roll_call.ruling.attempt)
 
 
 def _in_sequence(beats: Sequence[Beat], since: int, until: int) -> Iterator[Beat]:

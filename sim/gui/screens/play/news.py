@@ -16,7 +16,7 @@ from sim.game.view.battlefield import end_title
 from sim.game.view.calendar import Calendar, Consequence
 from sim.game.view.cards import past_card_text
 from sim.game.view.meters import round_to_total
-from sim.game.view.situation import describe_condition, describe_result, goal_text, localise
+from sim.game.view.situation import describe_condition, describe_result, gauges_of, goal_text, localise
 from sim.gui.i18n import translate
 from sim.gui.screens.common.battle_result_text import story_words
 from sim.gui.screens.common.card_text import format_meter_changes
@@ -24,11 +24,11 @@ from sim.gui.screens.scene.roll_call import BALLOTS
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.results import dead_words
 from sim.narration.names import sentence_case
-from sim.rules.calendars.schedule import cost_of_defeat
 from sim.rules.compiler import call
 from sim.rules.vocab import theatre
 from sim.rules.vocab.calendars import FULL
 from sim.rules.vocab.cards import ASKED, LEFT
+from sim.rules.world.gauges import cost_of_defeat
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 from sim.utils.language.messages import translatable
 
@@ -92,6 +92,8 @@ def opening_news(game: Game, cabinet: Cabinet) -> Brief:
     title = localise(names, mark.line) if cabinet.bookmark == ADDED_CRISIS else translate("Your goals")
     news = _news(localise(names, mark.title), title, localise(names, mark.seats[cabinet.state].line))
     note = translate("The goals below decide your score. Point at their marks in the header for the deadlines.")
+    if gauges_of(game, cabinet.state):
+        note = translate("Your score is the mean of the gauges in the header.")
     return news._replace(note=note, picture=mark.scene, about=cabinet.state)
 
 

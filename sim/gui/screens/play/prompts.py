@@ -5,12 +5,14 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from sim.game.battles.war_plans import WarPlans
+from sim.game.briefs.calendars import NOTICED
 from sim.game.briefs.goals import goal_effect
 from sim.game.briefs.records import Brief, Caption, Reading, Way
 from sim.game.briefs.war_plans import PlanWords
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
 from sim.game.turns.questions import VOTE, Move, Question
+from sim.game.view.situation import gauges_of
 from sim.gui.i18n import translate
 from sim.gui.illustration_choice import in_climate, scene_of
 from sim.gui.kit.portrait_drawing import Mood
@@ -27,6 +29,7 @@ from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES
 from sim.narration.names import sentence_case
 from sim.rules.orders.prices import open_crisis_index
 from sim.rules.vocab.contingents import CAVEATS
+from sim.rules.vocab.theatre import HOLDER
 
 REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""
@@ -98,8 +101,20 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
     partners = frozenset(partner_of(question, move) for move in _bargains(question))
     if question.kind == VOTE and sum(not tile.caption.whom for tile in pages[0].tiles) == 1:
         ask = translate("Do you bargain before the vote?" if partners - {question.seat} else "Only the vote is left")
-        pages = (pages[0]._replace(ask=ask),)
+        pages = (pages[0]._replace(ask=ask, tiles=(*pages[0].tiles, *_offers_to_doubter(game, question, partners))),)
     return Prompt(question, pages, partners)
+
+
+def _offers_to_doubter(game: Game, question: Question, partners: frozenset[str]) -> tuple[Tile, ...]:
+    """Return the two most useful offers to the member that is least likely to vote yes, if the seat's gauges price them."""
+    leanings = {
+        state: yes for state, yes in question.matter.facts["motion"]["yes"].items() if state in partners - {question.seat}
+    }
+    if not leanings or not gauges_of(game, question.seat):
+        return ()
+    offers = (one for one in bargains_with(question, min(leanings, key=leanings.__getitem__)) if one.id.startswith("offer:"))
+    useful = [one for one in offers if one.facts["gain"] * one.facts["acceptance"] >= NOTICED]
+    return tiles_of(question, bargain_captions(useful, question.language))[:2]
 
 
 def war_prompt(question: Question, plans: WarPlans, palette: str, report: str) -> Prompt:
@@ -107,7 +122,12 @@ def war_prompt(question: Question, plans: WarPlans, palette: str, report: str) -
     (brief,), fight = question.briefs, plans.fight
     picture = in_climate(PICTURES.get(int(fight.theatre["kind"]), "night"), fight.places["latitude"][0])
     card = Card(picture, brief.kicker, brief.title, brief.text, report, "history")
-    stage = turning_point_stage(_chamber_of(plans.game, brief), plans, card, palette)
+    chamber = _chamber_of(plans.game, brief)
+    if brief.speaker:
+        state = chamber.names.state(brief.speaker)
+        (leader,) = chamber.seats([state], {}, worried=int(fight.sides["state"][HOLDER]))
+        card = card._replace(picture="office", kicker=leader.tip.title, face=leader.face, flag=leader.flag, is_close=True)
+    stage = turning_point_stage(chamber, plans, card, palette)
     page = Page(stage, brief.ask, tiles_of(question, {**brief.captions}), "", previews_of(stage, plans, plans.plans))
     return Prompt(question, (page,), frozenset(f"{UNIT}{plan.unit}" for plan in plans.unit_moves), plans)
 

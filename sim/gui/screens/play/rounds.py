@@ -74,6 +74,7 @@ class Rounds:
         beats = narration.opening(palette) if is_new else narration.answered(palette)
         if (question := self._advance()) is not None:
             narration.note(question)
+        narration.fights.note_taken(self.table.schedule.wars.taken, game.branch.number)
         report, prompt = narration.catch_up(question, answer, palette), None
         if question is not None and question.kind == PLAN:
             plans = self.table.schedule.wars.plans(question.turn)

@@ -38,7 +38,7 @@ HASTE = 1.5
 """How much faster than for a spectator a beat plays."""
 STARTLED, UNREAD = 0.35, 1.2
 """Seconds for which a new screen ignores input that was meant for the last, and those if answers take the place of answers."""
-OFFICE, DATE = 96.0, 140.0
+GAUGE, DATE, ROOMY = 132.0, 140.0, 1200.0
 """The widths of the one gauge and of the date in the header of a fight."""
 BEAT_SOUNDS = {APPEAL: "drum", DEPLOYMENT: "engines"}
 
@@ -214,11 +214,12 @@ class PlayScreen:
         if stage.war is None:
             draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
         else:
-            office = tuple(one for one in self._header.gauges if one.id == "office")
+            gauges = tuple(one for one in self._header.gauges if self._header.is_scored and one.level is not None)
+            gauges = tuple(one for one in gauges if one.id == "office" or ui.screen.w >= ROOMY)
             is_hidden = moment.progress < 1.0 or (is_early and not stage.war.is_closing)
-            draw_player(ui, self._header._replace(gauges=() if is_hidden else office, course=()), day, widest=OFFICE)
+            draw_player(ui, self._header._replace(gauges=() if is_hidden else gauges, course=()), day, widest=GAUGE)
             left = EDGE + 60.0 + min(TITLE - 50.0, max(DATE, ui.text_width(self._header.name, 18, "bold")))
-            wide = ui.screen.w - left - CORNER - EDGE - OFFICE * len(office)
+            wide = ui.screen.w - left - CORNER - EDGE - GAUGE * len(gauges)
             draw_race(ui, stage.war, moment.progress, Box(left, 0.0, wide, HEADER))
         if shown is not None:
             is_counting = bool(stage.call_order) and moment.called <= len(stage.call_order)

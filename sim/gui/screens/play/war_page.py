@@ -34,7 +34,7 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
     for plan in answers:
         outlook, fight = plans.outlook(plan), plans.fight
         marches = [March(one.row, -1, False) for one in plans.own if plan.kind == "home"]
-        for row, goal, task in plans.marches(plan) if plan.kind not in ("offer", "accept") else ():
+        for row, goal, task in plans.marches(plan) if plan.place >= 0 else ():
             is_to_line = fight.is_front and task != words.REST and fight.places["status"][goal] != words.HELD
             marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
         advances = (Advance(outlook.deepest, tone_of(war, words.CHALLENGER), translate("Expected advance")),)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
-from sim.gui.kit.portraits import draw_face
+from sim.gui.kit.portraits import draw_bust, draw_face
 from sim.gui.kit.scenes import draw_scene
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
@@ -18,7 +18,7 @@ TYPE_SIZES = ((27.0, 17.0, 15.0), (23.0, 16.0, 14.0), (20.0, 15.0, 14.0), (17.0,
 """The sizes of a card's title, text and note, for ever longer cards."""
 WIDER = (1.0, 1.25, 1.5)
 """The factors on a card's width, for ever longer cards."""
-BALLOTS_IN_ROW, FACE = 16, 84.0
+BALLOTS_IN_ROW, FACE, BUST = 16, 84.0, 132.0
 FLAGS_IN_ROW, FLAG_ROW, LEVEL = 6, 32.0, 11.0
 
 
@@ -39,12 +39,15 @@ def draw_card(ui: Ui, card: Card, room: Box) -> None:
     suitable = (sizes for sizes in TYPE_SIZES if _card_height(ui, card, width, sizes) + LEAST_PICTURE <= room.h)
     title, text, note = sizes = next(suitable, TYPE_SIZES[-1])
     needed = _card_height(ui, card, width, sizes)
-    top = max(12.0, min(PICTURE - 10.0, room.h - needed))
+    top = max(12.0, min(BUST if card.is_close else PICTURE - 10.0, room.h - needed))
     box = room._replace(h=top + needed)
     ui.panel(box, 10)
     if top >= LEAST_PICTURE:
         draw_scene(ui, card.picture, Box(box.x + 1, box.y + 1, box.w - 2, top + 10.0), 9, 0.55)
-    if card.face:
+    if card.face and card.is_close and top >= LEAST_PICTURE:
+        draw_bust(ui, card.face, box.centre[0] - top / 2, box.y + 1.0, top - 1.0)
+        ui.flag(card.flag, box.centre[0] + top / 2, box.y + top - 34.0, 24)
+    elif card.face:
         draw_face(ui, card.face, c.gold, box.right + 10.0, box.y, FACE, card.flag)
     line = Box(box.x + MARGIN, box.y + top, width, box.h)
     y = line.y + draw_text(ui, line, card.kicker.upper(), LEAST_TEXT, getattr(c, card.tone), "bold") + 3.0

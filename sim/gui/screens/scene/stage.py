@@ -29,6 +29,8 @@ class Card(NamedTuple):
     """The portrait of whoever speaks, if that is nobody at the table."""
     flag: str = ""
     """That of the speaker's country."""
+    is_close: bool = False
+    """Whether the speaker stands in the picture, instead of beside the card."""
 
 
 class Stance(NamedTuple):

@@ -97,6 +97,7 @@ def _force_texts(scene: CrisisScene, chamber: Chamber, rapid_force: str) -> Iter
             if episode.contingents
             else translate("{patron} sends troops of its own to {state}, outside {organisation}.", patron=patron, **values)
         )
+        text += " " + translate("The price is a lasting dependence on it.") if episode.is_bought else ""
         heading = sentence_case(translate("{patron} on its own", patron=patron))
         yield sentence_case(text), Block(heading, results.troops_words(round(episode.own_help.troops)), "good")
 

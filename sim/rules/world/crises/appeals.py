@@ -3,7 +3,7 @@
 from sim.rules.compiler import rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
-from sim.rules.vocab.theatre import CHALLENGER, HOLDER
+from sim.rules.vocab.theatre import CHALLENGER, HOLDER, LOST, PLACES
 from sim.rules.world.pools import help_received, is_fought_at_home
 from sim.rules.world.queries import is_in_alliance
 from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
@@ -32,7 +32,8 @@ def is_before_council(world: WorldRows, serial: int) -> bool:
     """Return True while `is_pending`, or while the target, an official or a patron is deciding what to do about the crisis."""
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
-        if decision.serial > 0 and decision.subject == serial and decision.kind in (kinds.APPEAL, kinds.SPEAK, kinds.OWN_HELP):
+        is_about_help = decision.kind in (kinds.APPEAL, kinds.SPEAK, kinds.OWN_HELP, kinds.PRICE)
+        if decision.serial > 0 and decision.subject == serial and is_about_help:
             return True
     return is_pending(world, serial)
 
@@ -62,6 +63,22 @@ def is_losing_rising(world: WorldRows, setting: SettingRows, crisis: CrisisRow) 
         return False
     will = world.theatre_sides[crisis.theatre, HOLDER].will
     return will < setting.parameters[0].losing_will and will < world.theatre_sides[crisis.theatre, CHALLENGER].will
+
+
+@rule
+def count_places_lost(world: WorldRows, crisis: CrisisRow) -> int:
+    """Return the number of places that the challenger holds in a crisis."""
+    lost = 0
+    for index in range(PLACES if crisis.theatre >= 0 else 0):
+        place = world.theatre_places[crisis.theatre, index]
+        lost += 1 if place.worth > 0.0 and place.status == LOST else 0
+    return lost
+
+
+@rule
+def is_second_appeal(crisis: CrisisRow) -> bool:
+    """Return True while a refused target weighs its second appeal, or the council does."""
+    return kinds.SECOND_APPEAL_OFFERED <= crisis.second_appeal <= kinds.SECOND_APPEAL_MADE
 
 
 @rule

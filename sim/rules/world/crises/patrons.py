@@ -1,10 +1,11 @@
 """Which state could help an invaded ally without its council, and with how many troops."""
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.vocab import deeds, kinds
+from sim.rules.vocab import contingents, deeds, kinds
+from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.world.crises.stakes import stake_in
 from sim.rules.world.military.at_hand import stands_by
-from sim.rules.world.military.belligerents import fighters_in, fights_at_home, free_for_war, is_fighting_force
+from sim.rules.world.military.belligerents import fighters_in, fighters_sent, fights_at_home, free_for_war, is_fighting_force
 from sim.rules.world.military.reach import relief_from
 from sim.rules.world.pools import crisis_slot, open_decision
 from sim.rules.world.queries import keeps_troops_home, strength
@@ -67,7 +68,7 @@ def patron_to_ask(world: WorldRows, setting: SettingRows, crisis: int) -> int:
         return -1
     position = world.positions[crisis, patron]
     has_refused = position.deed in (deeds.VOTED_AGAINST, deeds.STOOD_ASIDE, deeds.LEFT_EARLY)
-    return -1 if has_refused or position.asked_alone == 1 else patron
+    return -1 if has_refused or position.asked_alone in (contingents.ASKED, contingents.HAS_REFUSED) else patron
 
 
 @rule
@@ -93,11 +94,24 @@ def ask_for_own_help(world: WorldRows, crisis: CrisisRow, patron: int, troops: f
 
 
 @rule
+def share_of_help(world: WorldRows, crisis: CrisisRow, troops: float) -> float:
+    """Return what some troops that are on offer would add to a war, as a share of all foreign help.
+
+    Troops that already guard add half as much when their caveat is lifted.
+    """
+    help = 0.0 if crisis.is_price_of_caveat == 1 else troops
+    for state in range(world.states.shape[0]):
+        sent, enemy = fighters_sent(world, crisis, state)
+        help += sent if enemy == crisis.aggressor else 0.0
+    return share(ratio(troops, help)) * (0.5 if crisis.is_price_of_caveat == 1 else 1.0)
+
+
+@rule
 def is_patron_deciding(world: WorldRows, serial: int) -> bool:
-    """Return True while a decision on own help is open in the crisis with this serial."""
+    """Return True while a decision on own help, or on its price, is open in the crisis with this serial."""
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
-        if decision.serial > 0 and decision.kind == kinds.OWN_HELP and decision.subject == serial:
+        if decision.serial > 0 and decision.kind in (kinds.OWN_HELP, kinds.PRICE) and decision.subject == serial:
             return True
     return False
 

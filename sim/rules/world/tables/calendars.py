@@ -73,17 +73,18 @@ SUMMIT_MOTIONS = Table(
 OUTCOMES = Table(
     "outcomes",
     ("S",),
-    "What a calendar scores, which is 0 for a state that follows none, and what it notes of each member.",
+    "The gauges of a calendar or of a what-if's fight, which are 0 elsewhere, and a calendar's notes on each member.",
     (
-        real("security", "points", POINTS, "in a calendar, how little land and life the state has lost in fights"),
-        real("office", "points", POINTS, "in a calendar, the government's political capital"),
-        real("independence", "points", POINTS, "in a calendar, how little of its sovereignty the state has signed away"),
+        real("security", "points", POINTS, "in a calendar or a what-if, how little land and life the state has lost in fights"),
+        real("office", "points", POINTS, "in a calendar or a what-if, the government's political capital"),
+        real("independence", "points", POINTS, "in a calendar or a what-if, how little sovereignty the state has signed away"),
         real("troops_away", "share", "0..0.9", "in a calendar, the share of its defenders that serve elsewhere"),
         real("change_of_mind", "logit", "", "how its stance on the calendar's state moved in the last night"),
         flag("has_spoken", "whether the calendar's state has telephoned it in the last night"),
         flag("has_heard_rival", "whether the rival has telephoned it in the last night"),
         real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
         real("saved_debt", "index", "-3..3", "the favours that it owes that state, likewise"),
+        real("cost_of_war", "points", POINTS, "in a what-if, the office that the course of the fight has cost it so far"),
     ),
 )
 

@@ -58,6 +58,7 @@ MAIN_FIGHT = Table(
         real("ground_lost", "share", "0..1", "the attacker's share of the ground at stake in the main fight, now or at its end"),
         real("ground_taken", "share", "0..1", "the largest share of that ground that the attacker has held on any day"),
         real("deaths", "persons", "0..", "the defender's soldiers and the civilians killed in the main fight"),
+        flag("has_gauges", "whether the game keeps every state's `outcomes`, as a what-if's does"),
     ),
 )
 

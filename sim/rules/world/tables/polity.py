@@ -357,6 +357,11 @@ CRISES = Table(
         real("idle_troops", "persons", "0..", "the ready troops of forces that had stayed on there without a crisis"),
         real("target_away", "share", UNIT, "share of the target's army that was then abroad or tied down"),
         real("aggressor_away", "share", UNIT, "the same for the aggressor"),
+        integer("refused_by", "0..", "1 + the first organisation that has refused the troops for which the target asked; else 0"),
+        integer("second_appeal", "0..3", "`kinds.SECOND_APPEAL_STAGES`"),
+        integer("places_lost", "0..5", "the most places that the target had lost when it appealed or its allies reconsidered"),
+        real("price", "index", UNIT, "the dependence that a patron last asked for its own troops"),
+        flag("is_price_of_caveat", "whether that was instead an ally's price for lifting its caveat"),
     ),
 )
 
@@ -472,7 +477,8 @@ POSITIONS = Table(
         real("excluded_above", "share", UNIT, "the share of the highest values that its votes rule out"),
         integer("deed", "0..6", "its answer to what the target asked for (`deeds.DEEDS`)"),
         real("entry", "index", "", "what the target has entered in its ledger for that answer"),
-        flag("asked_alone", "whether it has been asked for troops of its own"),
+        integer("asked_alone", "0..3", "where it stands on troops of its own (`contingents.PATRON_STAGES`)"),
+        flag("has_priced_caveat", "whether it has offered to lift its caveat at a price"),
     ),
 )
 
