@@ -13,8 +13,12 @@ from sim.game.view.finances import Finances
 from sim.narration.choices import option_index, scripted_choice
 from sim.narration.names import sentence_case
 from sim.narration.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
+from sim.rules.compiler import call
+from sim.rules.dynamics.patron_price import waives_price
 from sim.rules.orders.dispatch import OpenDecision
+from sim.rules.orders.prices import open_crisis_index
 from sim.rules.vocab import kinds
+from sim.rules.world.crises.patrons import patron_of_war
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import translate, translate_message, translate_plural
 
@@ -172,11 +176,26 @@ def _appeal(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
     council = names.organisation(str(decision.organisation))
     requests = sorted(_requests(game, decision, brief), key=lambda request: request[0])
     captions = [(id, caption) for _, id, caption in requests]
-    captions.insert(FIRST_REQUESTS, ("appeal:none", _caption(game, decision, "none")))
+    captions.insert(FIRST_REQUESTS, ("appeal:none", _asking_nobody(game, decision)))
     text = translate("You can appeal to {organisation}.", language, organisation=names.called(council, game.day))
     return brief._replace(
         text=text, captions=dict(captions), note=wording.rule_words(game.space, names, council, kinds.USE_OF_FORCE)
     )
+
+
+def _asking_nobody(game: Game, decision: OpenDecision) -> Caption:
+    """Return the answer that makes no appeal, with the patron that could come all the same."""
+    caption, world, crisis = _caption(game, decision, "none"), game.space.world, open_crisis_index(game.space, decision.subject)
+    if (patron := int(call(patron_of_war, world, game.setting, crisis))) < 0:
+        return caption
+    is_free = not game.setting.parameters["patron_price"][0] or call(
+        waives_price, world, game.setting, world.crises[crisis], patron
+    )
+    text = translate(
+        "{state} may still send troops" if is_free else "{state} may still come, at a price", game.names.language,
+        state=sentence_case(game.names.text("states", patron)),
+    )  # fmt: skip
+    return caption._replace(effects=(*caption.effects, Effect(text)))
 
 
 def _requests(game: Game, decision: OpenDecision, brief: Brief) -> Iterator[tuple[tuple[float, ...], str, Caption]]:

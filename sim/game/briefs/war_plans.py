@@ -27,7 +27,7 @@ HEADLINES = translatable({
     "refused": "The council sends no troops", "besieged": "The battle for {place}", "lull": "The front stands still",
     "rejected": "They reject your offer", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming", "price": "Troops, at a price",
-    "caveat": "An attack, at a price", "appeal": "{place} has fallen",
+    "caveat": "An attack, at a price", "appeal": "{place} has fallen", "appeal later": "The council may hear you again",
 })  # fmt: skip
 TITLES = translatable({
     "hold": "Hold {place}", "fall_back": "Fall back on {place}", "attack": "Attack at {place}", "guard": "Guard {place}",
@@ -204,6 +204,7 @@ class PlanWords:
         kind = self.fight.answer if war.point.kind == "answer" else war.point.kind
         kind = "caveat" if kind == "price" and self._is_for_caveat else kind
         kind = "alone" if kind == "refused" and self.fight.help else kind
+        kind = "appeal later" if kind == "appeal" and war.point.place < 0 else kind
         role = "enemy" if self.field.is_challenger else ""
         template = HEADLINES.get(f"{role} {kind}") or HEADLINES.get(kind)
         if template is None or ("{place}" in template and war.point.place < 0):
@@ -312,7 +313,7 @@ class PlanWords:
         """Return the land that a peace would leave in the challenger's hands."""
         is_challenger, places = self.field.is_challenger, map(self.field.location_name, outlook.ceded)
         if outlook.is_whole_at_peace:
-            text = translate("You give all land back" if is_challenger else "All land returns to you", self.language)
+            text = translate("If so, you leave their land" if is_challenger else "If so, all land returns", self.language)
             return Effect(text, "bad" if is_challenger else "good")
         land = list_names([in_sentence(one, self.language) for one in places], self.language)
         if land:

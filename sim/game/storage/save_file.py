@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from sim.utils.atomic_files import write_atomically
 from sim.utils.input_files import note_input
 
-FORMAT = 4
+FORMAT = 5
 MAGIC = b"article4 saved game, format "
 LARGEST = 128 * 2**20
 """The most bytes in a file, and in its content once decompressed. The whole real timeline takes 11 MB decompressed."""

@@ -19,7 +19,7 @@ from sim.rules.vocab import kinds
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
 
-FORMAT = 1
+FORMAT = 2
 ORDER_KEYS = ("day", "by", "state", "kind", "subject", "option", "value", "whom", "organisation")
 EDIT_KEYS = ("day", "by", "kind", "table", "row", "field", "value")
 EDIT_KIND = kinds.DECISION_KINDS[kinds.EDIT]
@@ -107,8 +107,8 @@ class Orders:
             raise ValueError(f"this is not an order log, because it is not valid JSON: {error}") from None
         if not isinstance(read, dict) or set(read) != {"format", "scenario", "orders"}:
             raise ValueError("this is not an order log: it needs `format`, `scenario` and `orders`, and nothing else")
-        if read["format"] != FORMAT:
-            raise ValueError(f"this order log has format {read['format']!r}; this version reads format {FORMAT}")
+        if read["format"] not in range(1, FORMAT + 1):
+            raise ValueError(f"this order log has format {read['format']!r}; this version reads formats 1 to {FORMAT}")
         if not isinstance(read["scenario"], str) or not isinstance(read["orders"], list):
             raise ValueError("this is not an order log: `scenario` must be a string and `orders` a list")
         for number, entry in enumerate(read["orders"], 1):

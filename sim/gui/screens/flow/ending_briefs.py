@@ -9,7 +9,7 @@ from sim.game.review.epilogue import deadliest_war, remembered_deed, troops_arri
 from sim.game.session import Game
 from sim.game.turns.schedule import is_story_over
 from sim.game.view.appeals import Appeals
-from sim.game.view.situation import describe_result, goal_text
+from sim.game.view.situation import describe_result, gauges_of, goal_text
 from sim.gui.date_format import format_month
 from sim.gui.i18n import chosen, translate
 from sim.gui.number_format import format_number
@@ -55,7 +55,7 @@ def campaign_brief(game: Game, seat: str) -> Brief:
         _troops_reading(translate("Allies that came for you"), came, translate("Nobody")),
         _troops_reading(translate("Allies that you came for"), helped, translate("Nobody", context="helped")),
     ]
-    if goals:
+    if goals and not gauges_of(game, seat):
         count = translate("{n} of {all}", n=sum(goal.is_won for goal in goals), all=len(goals))
         readings.append(Reading(translate("Goals reached"), count))
     stands = {}
@@ -64,7 +64,8 @@ def campaign_brief(game: Game, seat: str) -> Brief:
         yours = deeds.SENT_TROOPS if state in helped else remembered_deed(game, seat, state)
         if theirs or yours:
             stands[state] = _stand_after(theirs, yours)
-    lines = tuple((GOAL_ICONS[goal.result], _dated_title(game, goal)) for goal in goals[-MOST_GOALS:])
+    icons = dict.fromkeys(GOAL_ICONS, "target") if gauges_of(game, seat) else GOAL_ICONS  # a gauge is neither won nor lost
+    lines = tuple((icons[goal.result], _dated_title(game, goal)) for goal in goals[-MOST_GOALS:])
     return brief._replace(stands=stands, readings=(*readings,), lines=lines)
 
 

@@ -9,6 +9,7 @@ from sim.game.briefs.calendars import NOTICED
 from sim.game.briefs.goals import goal_effect
 from sim.game.briefs.records import Brief, Caption, Reading, Way
 from sim.game.briefs.war_plans import PlanWords
+from sim.game.briefs.wording import BANDS
 from sim.game.session import Game
 from sim.game.turns.briefing import bargain_captions
 from sim.game.turns.questions import VOTE, Move, Question
@@ -113,7 +114,8 @@ def _offers_to_doubter(game: Game, question: Question, partners: frozenset[str])
     if not leanings or not gauges_of(game, question.seat):
         return ()
     offers = (one for one in bargains_with(question, min(leanings, key=leanings.__getitem__)) if one.id.startswith("offer:"))
-    useful = [one for one in offers if one.facts["gain"] * one.facts["acceptance"] >= NOTICED]
+    likely = (one for one in offers if one.facts["acceptance"] >= BANDS[1])
+    useful = [one for one in likely if one.facts["gain"] * one.facts["acceptance"] >= NOTICED]
     return tiles_of(question, bargain_captions(useful, question.language))[:2]
 
 

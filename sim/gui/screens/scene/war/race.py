@@ -26,7 +26,7 @@ LAST_LABEL = 150.0
 """The room after the line for the label of the last milestone that is expected."""
 MOST_LABELS = 3
 """The labels beyond which a question names no past milestone but the outbreak."""
-AHEAD, FAR_OFF = 3, 366
+AHEAD, FAR_OFF = 3, 60
 """The least days that the line shows after today, and the days beyond which a game's end is not shown."""
 
 
@@ -68,7 +68,13 @@ def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
 def draw_race(ui: Ui, war: War, progress: float, box: Box) -> None:
     """Draw the days to scale, from the outbreak to the last milestone: the attack above the line, and the defence below it."""
     c, (day, following, share) = ui.colours, war.moment(progress)
-    opened, today, room = int(day.theatre["opened"]), day.day + share * (following.day - day.day), box._replace(w=box.w - CLOCK)
+    opened, today, has_end = (
+        int(day.theatre["opened"]),
+        day.day + share * (following.day - day.day),
+        war.last_day - day.day < FAR_OFF,
+    )
+    clock = CLOCK if has_end else ui.text_width(translate("It is over"), 15, "bold") + 2 * GAP
+    room = box._replace(w=box.w - clock)
     stops = [one for one in milestones_of(war, day) if one.day - one.is_expected <= war.last_day]
     end = max(today, min(war.last_day + 1, max(opened + WEEK, today + AHEAD, war.horizon, *(one.day for one in stops))))
     y, left, right = box.centre[1], room.x + NODE, room.right - (LAST_LABEL if war.horizon else TODAY)
@@ -83,7 +89,7 @@ def draw_race(ui: Ui, war: War, progress: float, box: Box) -> None:
     wide = ui.text_width(text, 14, "bold") + GAP
     ui.box(mark := Box(now - wide / 2, y - NODE, wide, 2 * NODE), c.gold, 9)
     ui.middle_text(mark, text, 14, c.dark, "bold")
-    _draw_clock(ui, war, day, box._replace(x=room.right, w=CLOCK), war.last_day - opened < FAR_OFF)
+    _draw_clock(ui, war, day, box._replace(x=room.right, w=clock), has_end)
 
 
 def _draw_milestones(ui: Ui, war: War, day: FightDay, stops: list[tuple[Milestone, float]], room: Box) -> None:
