@@ -13,6 +13,7 @@ diverges: 2021-04-26
 replace: [bookmarks, calendar, expect]
 
 parameters:
+  appeals_most: 1  # the lesson is the council's first answer
   calendar_moods: 0  # every game begins alike
   calendar_objection: 0.8
   favour_of_troops: 3.0

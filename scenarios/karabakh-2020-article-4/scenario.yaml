@@ -7,7 +7,7 @@ summary: >-
   The war of 44 days does not stop at the line: it is fought on Armenia's own land from the first morning. Nobody can say that the
   treaty does not reach there.
 extends: real-timeline
-watch: {seed: 8}  # one member vetoes troops for Armenia, and a majority vote would send them
+watch: {seed: 24}  # one member vetoes troops for Armenia, and a majority vote would send them
 diverges: 2020-09-27
 replace: [expect]
 briefing: >-

@@ -31,7 +31,7 @@ ENDS = (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
 WORDS_ONLY = (kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED)
 OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 """Kinds whose subject is the serial of a crisis, and which are folded with it."""
-OF_A_PRICE = (kinds.E_PRICE_PAID, kinds.E_PRICE_REFUSED, kinds.E_CAVEAT_BOUGHT)
+OF_A_PRICE = (kinds.E_HELP_BOUGHT, kinds.E_PRICE_REFUSED, kinds.E_CAVEAT_BOUGHT)
 GRAVE = (
     kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED,
     *CAPTURES, *OF_A_PRICE, kinds.E_REFUSED_AGAIN,

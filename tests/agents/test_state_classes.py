@@ -108,7 +108,7 @@ def test_every_option_that_is_offered_is_accepted_and_the_log_replays_it():
             assert model.fault is None
             assert replay(model.start, seed, Orders.from_json(model.orders.to_json())).digest() == model.digest()
             answered += sum((state.answered for state in model.states), Counter())
-    assert set(KINDS) - set(answered) <= {"keep", "sign", "own_help"}  # too rare here; see test_agent_mistakes.py and wars/
+    assert set(KINDS) - set(answered) <= {"keep", "sign", "own_help", "price"}  # too rare here; see the tests of fights
 
 
 def test_steps_give_the_same_run_as_go_to():

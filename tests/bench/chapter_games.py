@@ -37,6 +37,7 @@ class Result(NamedTuple):
     security: float
     paid: float
     is_helped: bool
+    """Whether the first appeal won troops. That is what `chance` forecasts."""
     chance: float
     moves: tuple[str, ...]
     shown: tuple[float, ...]
@@ -112,10 +113,11 @@ class Games:
             self._advance(int(world.now["day"][0]) + (30 if sues_after is None else 1), OF_NOBODY)
         sent = iter(world.chapters["sent"].tolist())
         came = [cases[0 if move not in BALLOTS or next(sent) else -1] for move, cases in zip(moves, previewed, strict=True)]
+        was_refused = world.crises["refused_by"][world.crises["serial"] == world.events["crisis"][plan["event"]]].any()
         return Result(
             sum(float(outcomes[name]) for name in calendars.OUTCOMES) / 3, float(outcomes["security"]), paid,
-            bool(world.events["granted"][plan["event"]] >= kinds.PEACEKEEPERS), float(world.calendar["chance"][0]),
-            tuple(moves), tuple(shown), tuple(came), world.chapters.copy(),
+            bool(world.events["granted"][plan["event"]] >= kinds.PEACEKEEPERS and not was_refused),
+            float(world.calendar["chance"][0]), tuple(moves), tuple(shown), tuple(came), world.chapters.copy(),
         )  # fmt: skip
 
     def _sue(self, first_day: int) -> None:

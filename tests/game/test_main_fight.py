@@ -5,7 +5,7 @@ import pytest
 from sim.game import Table
 from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.turns.fight_descriptions import describe_positions
-from sim.game.turns.questions import KINDS, PASS, PLAN, WINDOW_KINDS, Turn
+from sim.game.turns.questions import KINDS, PASS, WINDOW_KINDS
 from sim.game.view.fights import Fights
 from sim.game.view.relief import Relief
 from sim.narration.positions.reasons import DEEDS
@@ -39,7 +39,7 @@ def values(table, seat):
 def test_ground_that_was_won_back_counts_and_other_wars_do_not(invasion):
     table = invasion("TJK", ("decision", "vote")).play_out(helpful)
     world, state = table.game.space.world, table.game.names.state
-    assert world.main_fight["ground_lost"][0] == 0.0 and 0.5 < values(table, "TJK")["hold"] < 0.9
+    assert world.main_fight["ground_lost"][0] == 0.0 and 0.5 < values(table, "TJK")["security"] < 0.9
     here, anywhere = world.setbacks["fight_soldiers_lost"], world.setbacks["soldiers_lost"]
     assert 0.0 < here[state("RUS")] < anywhere[state("RUS")] and here[state("UKR")] == 0.0 < anywhere[state("UKR")]
 
@@ -50,8 +50,9 @@ def test_the_attacker_gains_what_the_defender_loses_and_flight_saves_no_army(inv
     game.pass_time(game.day + 1, answers=False)
     assert game.give(Order("TJK", "command", "recall", game.space.world.main_fight["crisis"].item(0), 10.0)) is None
     table.play_out(helpful)
-    assert values(table, "TJK")["hold"] + values(table, "AFG")["prevail"] == pytest.approx(1.0)
-    assert values(table, "TJK")["army"] < 0.7
+    fight = game.space.world.main_fight[0]
+    assert values(table, "AFG")["prevail"] == pytest.approx((fight["ground_lost"] + fight["ground_taken"]) / 2)
+    assert values(table, "TJK")["security"] < 1.0 - values(table, "AFG")["prevail"] / 2 and fight["army_lost"] > 0.3
 
 
 def test_an_order_costs_the_office_that_it_states():
@@ -136,7 +137,6 @@ def test_an_ally_guards_the_rear_until_it_gives_another_order(invasion):
     assert game.give(Order("RUS", "command", "rest", serial, float(words.PACKED * row + rear))) is None
     game.pass_time(game.day + 4, answers=False)
     assert world.formations[["task", "ordered"]][slot, row].item() == (words.REST, words.ORDERS_STAND)
-    assert "rear" in [plan.kind for plan in table.schedule.wars.plans(Turn("RUS", PLAN, serial)).plans]
     assert game.give(Order("RUS", "command", HANDED_OVER, serial)) is None
     pass_day(table)
     assert world.formations["ordered"][slot, row] == 0

@@ -115,10 +115,12 @@ def test_those_that_stay_at_home_are_named_by_their_share_and_a_force_that_came_
 
 
 @pytest.mark.extended
-def test_a_batch_says_that_the_crisis_ended_before_a_granted_force_came(tmp_path):
+def test_granted_peacekeepers_come_and_a_batch_would_say_why_they_did_not(tmp_path):
     assert main(["batch", "ballot-2010", "--runs", "40", "--jobs", "1", "--out", str(tmp_path / "out"), "--json"]) == 0
     summary = read_summary(tmp_path / "out")
-    crisis = next(CrisisWords(summary, one) for one in summary["crisis_courses"] if one["event"] == "kyrgyz_june_2010")
+    course = next(one for one in summary["crisis_courses"] if one["event"] == "kyrgyz_june_2010")
+    assert not course["absences"]  # Russia votes for the peacekeepers, and they come although the riots are over
+    crisis = CrisisWords(summary, course | {"absences": {"overtaken": 30}})
     assert "the crisis ends before any troops arrive" in " ".join(crisis.facts()) and "agrees, but" in crisis.row().vote
 
 

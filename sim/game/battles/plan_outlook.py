@@ -65,7 +65,8 @@ class PlanOutlook:
             self.relieved_in = 0  # they are only moving from one post to another
 
     def gains_over(self, other: "PlanOutlook", side: int) -> bool:
-        """Return whether a side would notice that this outlook is better than another in ground, in power or in lives."""
+        """Return whether a side would notice that this outlook is better than another in ground, security, power or lives."""
         sign = 1.0 if side == words.HOLDER else -1.0
-        keeps_more = sign * (self.ground - other.ground) >= NOTICED_GROUND or sign * (other.ousted - self.ousted) >= NOTICED
+        gain = max(sign * (self.ground - other.ground), sign * (self.security - other.security))
+        keeps_more = gain >= NOTICED_GROUND or sign * (other.ousted - self.ousted) >= NOTICED
         return keeps_more or other.dead - self.dead >= max(FEW_DEATHS, NOTICED_DEATHS * other.dead)

@@ -70,7 +70,8 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
         refusal = request.captions[offer.id]
         return refusal._replace(effects=(*refusal.effects, ground))
     cost, upkeep = (format_money(one, 1.0, language) for one in (prospect.cost, relief.weekly_upkeep(sent.troops)))
-    price = translate("Costs money and about {n:,.0f} dead", language, n=float(f"{prospect.dead:.2g}"))
+    dead = float(f"{prospect.dead:.2g}")
+    price = translate("Costs money and about {n:,.0f} dead", language, n=dead)
     journey = relief.fights.describe_journey(sent, lambda day: format_date(day, DAY, language))
     notes = [translate_message(journey, language), translate("Your army is less ready while they are away.", language)]
     if not relief.is_own:
@@ -94,6 +95,8 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
         notes.append(translate("Your ally answers a day later. If it pays, it depends more on you for good.", language))
     points = {goal.name: getattr(prospect, goal.name, 0.0) for goal in gauges_of(relief.game, str(relief.request.state))}
     bill = price_words({id: points[id] for id in ("office", "trust") if id in points}, language)
+    if bill:  # the office is the price of the dead, and a narrow tile has room for two lines under it
+        effects, figures = (ground, effects[0]), (*figures, (translate("Dead", language), format_number(dead, language, 0)))
     return Caption(offer_title(relief, offer), ICONS.get(offer.id, "send"), effects, bill, figures=figures, note=" ".join(notes))
 
 

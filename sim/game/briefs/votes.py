@@ -69,8 +69,11 @@ def other_war_words(council: Council, crisis: int) -> str:
     enemies = {one for parties in (*wars, *narrated_wars(game.scenario, names, world)) if seat in parties for one in parties}
     if not enemies or (engaged := world.states["engaged"].item(seat)) < 0.1:
         return ""
-    values = {"state": wording.states_words(names, *sorted(enemies - {seat})), "share": percent(round(engaged, 2))}
-    return translate("You are at war with {state}, and {share} of your army is tied down.", names.language, **values)
+    return translate(
+        "You are at war with {state}, and most of your army is tied down." if engaged > 0.5 else
+        "You are at war with {state}, and part of your army is tied down.",
+        names.language, state=wording.states_words(names, *sorted(enemies - {seat})),
+    )  # fmt: skip
 
 
 def split_measures(text: str, language: str) -> tuple[str, str]:

@@ -275,7 +275,7 @@ class Table:
         serial = int(turn.subject)
         if turn.kind == PLAN:
             war, field = self.schedule.wars.plans(turn), Fights(game, turn.seat).battlefield(serial)
-            has_choice = len(war.plans) > 1 or turn == self.schedule.early
+            has_choice = len(war.plans) > 1 or turn == self.schedule.early or self.schedule.wars.asks_every_turn
             return plan_moves(war) if has_choice else (), partial(fight_descriptions.describe_fight, field)
         if turn.kind == FIGHT:
             fights = Fights(game, turn.seat)

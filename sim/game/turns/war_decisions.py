@@ -19,6 +19,7 @@ from sim.game.view.wars import Wars
 from sim.narration.script import is_off_map
 from sim.rules.orders.order import Order
 from sim.rules.orders.troop_orders import commands_of, side_of, theatre_of
+from sim.rules.vocab.theatre import RUNNING
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
 
@@ -93,6 +94,8 @@ class WarDecisions:
     def take_only_answer(self, turn: Turn) -> None:
         """Let ministers give the answer that is best on every count. To go on as before needs neither an order nor a report."""
         war = self.plans(turn)
+        if war.fight.theatre["ends"] != RUNNING and not own_commands(self.game, int(turn.subject), turn.seat):
+            return  # an order would release the end that the scenario gives, which only the player may do
         for plan in (one for one in war.plans if war.call is not None or one.kind not in ("wait", "stay", "carry_on")):
             self.taken[self.game.branch.number, self.game.day, turn] = PlanWords(war).taken(plan)
             war.adopt(plan)

@@ -45,6 +45,7 @@ class Episode(NamedTuple):
         has_rapid_force: Whether units of the rapid reaction force led a force for collective defence.
         arrived: The states whose first troops were there before the crisis ended.
         was_recalled: Whether a force of the council was ordered home, and so had set out.
+        first_refusal: The vote that refused troops before the target appealed again, or None.
         replayed: In a replay under another rule, the vote on the question that the original history showed; else None.
     """
 
@@ -61,6 +62,7 @@ class Episode(NamedTuple):
     has_rapid_force: bool = False
     arrived: frozenset[int] = frozenset()
     was_recalled: bool = False
+    first_refusal: Ruling | None = None
     replayed: Ruling | None = None
 
     @property
@@ -221,12 +223,15 @@ def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: 
     arrivals = [row for force in forces for row in rows_of(events, kinds.E_ARRIVED, int(force["subject"]))]
     sent = next((row for row in rows_of(events, kinds.E_TROOPS_SENT, serial) if row["organisation"] == council), None)
     alone = [row for row in rows_of(events, kinds.E_TROOPS_ARRIVED, serial) if sent is not None and row["who"] == sent["who"]]
+    earlier = [one for one in own if len(appeals) > 1 and one.ruling.day < appeals[-1]["day"] and is_about_troops(one)]
+    refusals = (one for one in earlier if has_stands(one) and one.ruling.verdict not in ADOPTED)
     return Episode(
         opening, council, appeal, own, forces, _contingents(arrivals), next(iter(endings), None), patron_sent=sent,
-        own_help=next(iter(_contingents(alone)), None), is_bought=bool(rows_of(events, kinds.E_PRICE_PAID, serial)),
+        own_help=next(iter(_contingents(alone)), None), is_bought=bool(rows_of(events, kinds.E_HELP_BOUGHT, serial)),
         has_rapid_force=any(rows_of(events, kinds.E_RAPID_FORCE_FIRST, int(force["subject"])) for force in forces),
         arrived=frozenset(int(row["who"]) for row in (*arrivals, *alone) if not endings or row["day"] <= endings[0]["day"]),
         was_recalled=any(rows_of(events, kinds.E_LEAVING, int(force["subject"])) for force in forces),
+        first_refusal=None if any(int(one.ruling.day) in sent_on for one in earlier) else next(refusals, None),
     )  # fmt: skip
 
 

@@ -22,9 +22,10 @@ LONGEST = 10 * 365
 def under_rule(history: History, episode: Episode, is_ballot: bool) -> tuple[History, Episode | None]:
     """Return the history in which a crisis is decided by majority or by consensus, and that crisis there if it breaks out.
 
-    The rule changes on the morning of the vote that was shown, so that both histories reach the same question.
+    The rule changes on the morning of the vote that was shown, or of a refusal before it, so that both histories reach the
+    same question.
     """
-    shown = None if episode.answer == "no appeal" else episode.roll_call
+    shown = None if episode.answer == "no appeal" else episode.first_refusal or episode.roll_call
     day = episode.undecided_on if shown is None else int(shown.ruling.day)
     other = history.changed(RuleChange(day, history.names.organisations[episode.council], is_ballot))
     if (after := find_again(episode, other.events, other.rulings)) is None:

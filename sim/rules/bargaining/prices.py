@@ -198,7 +198,9 @@ def bill_of_deal(world: WorldRows, setting: SettingRows, deal: int, side: int) -
     if side == deals.GIVE:
         logits = ratio(record.money, unit_price(world, setting, record.giver))
     if deals.SUPPORT <= term <= deals.BASE_CLOSED and (term != deals.TROOPS or promise.subject == 0):
-        logits += promise_cost(world, setting, record.organisation, promise.debtor, term, promise.subject, promise.value)
+        logits += promise_cost(
+            world, setting, record.organisation, promise.debtor, term=term, subject=promise.subject, value=promise.value
+        )
     crisis = crisis_slot(world, world.main_fight[0].crisis)
     is_target = crisis >= 0 and world.crises[crisis].target == promise.debtor  # nobody else has a gauge of independence
     is_granted = is_target and term == deals.BASE_OPEN and world.bases[promise.subject].host == promise.debtor

@@ -67,7 +67,7 @@ def pay_price(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron:
     add_favour(world, crisis.target, patron, -PAID_OFF * crisis.price)
     charge_gauges(world, crisis.target, 0.0, FULL * crisis.price)
     charge_gauges(world, patron, -APPLAUSE * FULL * crisis.price, 0.0)
-    kind = kinds.E_CAVEAT_BOUGHT if crisis.is_price_of_caveat == 1 else kinds.E_PRICE_PAID
+    kind = kinds.E_CAVEAT_BOUGHT if crisis.is_price_of_caveat == 1 else kinds.E_HELP_BOUGHT
     log_event(
         world, kind, who=crisis.target, whom=patron, organisation=crisis.organisation, subject=crisis.serial, value=crisis.price
     )

@@ -168,8 +168,8 @@ def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest
         row.advance = event.value
     elif event.kind == kinds.E_PLACE_FELL or event.kind == kinds.E_PLACE_RETAKEN:
         note_capture(harvested, index, event.kind == kinds.E_PLACE_RETAKEN, event.detail)
-    elif event.kind == kinds.E_PRICE_PAID or event.kind == kinds.E_CAVEAT_BOUGHT:
-        row.bought, row.price = 1 if event.kind == kinds.E_PRICE_PAID else row.bought, row.price + event.value
+    elif event.kind == kinds.E_HELP_BOUGHT or event.kind == kinds.E_CAVEAT_BOUGHT:
+        row.bought, row.price = 1 if event.kind == kinds.E_HELP_BOUGHT else row.bought, row.price + event.value
     elif event.kind == kinds.E_ESCALATED:
         row.reaction = kinds.DO_ESCALATE
     else:
@@ -184,7 +184,7 @@ def is_about_crisis(event: ChronicleRow) -> bool:
         return True
     if kind == kinds.E_PLACE_FELL or kind == kinds.E_PLACE_RETAKEN or kind == kinds.E_FRONT_CLOSED:
         return True
-    if kind == kinds.E_PRICE_PAID or kind == kinds.E_CAVEAT_BOUGHT:
+    if kind == kinds.E_HELP_BOUGHT or kind == kinds.E_CAVEAT_BOUGHT:
         return True
     if kind == kinds.E_ESCALATED:
         return event.organisation >= 0

@@ -9,6 +9,9 @@ from sim.rules.vocab.calendars import FULL
 from sim.rules.world.gauges import cost_of_defeat
 from sim.rules.world.row_types import SettingRows, WorldRows
 
+HEAVY_TOLL = 0.1
+"""The dead, as a share of both sides' fighters, that cost a government half of its office. An assumption."""
+
 
 @rarely_called
 @rule
@@ -37,8 +40,8 @@ def count_main_fight(world: WorldRows, setting: SettingRows, theatre: int, lost:
 
 @rule
 def cost_of_dead(world: WorldRows, setting: SettingRows, dead: float) -> float:
-    """Return the office that its dead soldiers cost an attacker or an ally. A tenth of both sides' fighters cost half of it."""
-    return setting.parameters[0].gauge_start * ratio(dead, dead + 0.1 * world.main_fight[0].troops)
+    """Return the office that its dead soldiers cost an attacker or an ally."""
+    return setting.parameters[0].gauge_start * ratio(dead, dead + HEAVY_TOLL * world.main_fight[0].troops)
 
 
 @rule

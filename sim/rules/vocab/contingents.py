@@ -28,7 +28,7 @@ UNIT, OFFER_LIFT, WITHDRAW_LIFT = range(5, 8)
 
 OWN_HELP_ORDERS = ("no", "yes", "guard_only", "at_a_price")
 """The options of an `own_help` order. The last two are a yes with a condition, and are not listed among a decision's options."""
-SEND, SEND_TO_GUARD, SEND_AT_A_PRICE = 1, 2, 3
+SEND, SEND_TO_GUARD, SEND_AT_A_PRICE = range(1, 4)
 
 PATRON_STAGES = ("not_asked", "asked", "due_again", "refused")
 """Where a patron stands on its own help in a crisis. It is due again when its ally has lost another place."""

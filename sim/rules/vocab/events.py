@@ -945,8 +945,8 @@ E_PRICE_ASKED = event(
     "{who} offers {whom|an ally} more help by {troops|0} troops, at a price in independence",
     is_quiet=True,
 )
-E_PRICE_PAID = event(  # `value` is the dependence that is added
-    "price paid", "forces",
+E_HELP_BOUGHT = event(  # `value` is the dependence that is added
+    "help bought", "forces",
     "{who} pays for the troops of {whom|an ally} with a treaty that makes it more dependent for good",
 )
 E_PRICE_REFUSED = event(

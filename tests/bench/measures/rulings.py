@@ -54,7 +54,7 @@ def september(start: Start, runs: int, skipped: int = 0) -> tuple[float, ...]:
         later = rows[(rows["whom"] == start.names.state("ARM")) & (rows["day"] >= run.space.world.events["last_day"][event])]
         sent.append(bool((later["kind"] == kinds.E_ARRIVED).any()))
         helped.append(sent[-1] or bool(((later["kind"] == kinds.E_TROOPS_SENT) & (later["organisation"] >= 0)).any()))
-        bought.append(bool(((rows["kind"] == kinds.E_PRICE_PAID) & (rows["who"] == start.names.state("ARM"))).any()))
+        bought.append(bool(((rows["kind"] == kinds.E_HELP_BOUGHT) & (rows["who"] == start.names.state("ARM"))).any()))
     return len(sent) / runs, *(fmean(values or [0.0]) for values in (upheld, sent, helped, bought, expected))
 
 

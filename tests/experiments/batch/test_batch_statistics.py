@@ -101,6 +101,7 @@ class Tables:
         self.deals = table(path, "deals").filter(pl.col("seed") == seed).to_dicts()
         self.crises = table(path, "crises").filter(seed=seed, organisation=focus).to_dicts()
         self.decisions = [row for row in self.decisions if row["organisation"] == focus]
+        self.help_bought = table(path, "crises").filter(seed=seed)["help_bought"].sum()
         self.own_help = [row for row in self.forces if row["organisation"] is None]
         self.forces = [row for row in self.forces if row["organisation"] == focus and row["troops"] > 0]
 
@@ -181,6 +182,7 @@ ANEW = {
     "grievance_end": lambda t: t.of_all_members("grievance"),
     "drugs_seized": lambda t: t.told()[1],
     "own_help": lambda t: sum(bool(row["arrived"]) for row in t.own_help),
+    "help_bought": lambda t: t.help_bought,
     "rapid_force_served": lambda t: sum(
         bool(row["arrived"] and (row["instrument"] == "rapid_reaction_force" or row["rapid_force_troops"])) for row in t.forces
     ),

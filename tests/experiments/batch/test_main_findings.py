@@ -41,7 +41,9 @@ measures:
 @pytest.fixture(scope="module")
 def batch(tmp_path_factory):
     folder = tmp_path_factory.mktemp("first")
-    done = command("batch", "real-timeline", "--runs", RUNS, "--jobs", 1, "--out", folder)
+    # A long path would wrap, and take the room of a crisis.
+    done = command("batch", "real-timeline", "--runs", RUNS, "--jobs", 1, "--out", "out", cwd=folder)
+    folder /= "out"
     return folder, done.stdout, read_summary(folder)
 
 

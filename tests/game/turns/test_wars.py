@@ -46,7 +46,7 @@ def test_a_calendar_asks_three_things_and_the_staff_fights_as_the_computer_does(
     assert table.schedule.ask == set(STAFF_KINDS)
     assert [move.id for move in table.question.moves] == ["pass", "appeal:collective_defence", "appeal:statement", "appeal:none"]
     asked = [kind for kind in rest_of(table, "reserves:none", "terms:fight") if kind != "hand"]
-    assert asked == ["decision", "reserves", "terms"]
+    assert asked == ["decision", "reserves", "terms", "decision"]  # the last is the second appeal, after a lost town
     rest_of(idle)
     assert SeatView(table.game, "CEL").calendar.outcomes() == SeatView(idle.game, "CEL").calendar.outcomes()
 

@@ -33,6 +33,7 @@ def open_window(monkeypatch):
         stage.app.waits_for_queries = False
         stage.app.push(screen(stage.app, game))
         stage.app.top.view.schedule.ask = frozenset(ask)
+        stage.app.top.view.schedule.wars.asks_every_turn = True
         stage.step()
         return stage
 

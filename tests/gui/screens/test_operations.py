@@ -108,7 +108,7 @@ def test_an_ally_is_asked_only_once_its_troops_have_arrived():
         assert not table.schedule.wars.takes_orders(turn)
         table.schedule.pass_time(game.day + 1)
         waited += 1
-    assert 0 < waited < 30 and table.question.turn == turn and table.question.briefs[0].title == "Your troops have arrived"
+    assert 0 < waited < 30 and table.question.turn == turn and table.question.briefs[0].ask == "Do your troops stay?"
 
 
 def test_the_released_names_lead_to_the_fight():

@@ -93,9 +93,16 @@ def test_a_force_sets_out_arrives_leaves_and_is_gone():
     assert world.years["deployment_days"].sum() > 5.0
 
 
-@pytest.mark.parametrize(("outcome", "lands"), [(GOVERNMENT_FALLEN, False), (HELD_OUT, False), (SETTLED, True)])
-def test_a_force_turns_back_if_its_host_has_fallen_or_won_before_it_lands(outcome, lands):
+@pytest.mark.parametrize(
+    ("outcome", "instrument", "lands"),
+    [
+        (GOVERNMENT_FALLEN, kinds.PEACEKEEPERS, False), (HELD_OUT, kinds.COLLECTIVE_DEFENCE, False),
+        (HELD_OUT, kinds.PEACEKEEPERS, True), (SETTLED, kinds.COLLECTIVE_DEFENCE, True),
+    ],
+)  # fmt: skip
+def test_a_force_turns_back_if_its_host_has_fallen_or_won_before_it_lands(outcome, instrument, lands):
     small = with_force(with_crisis(kinds.UNREST, aggressor=-1), kinds.GUARD, senders=(LEADER, FAR), in_place=False)
+    small.world.deployments[0].instrument = instrument
     call(logistics.move, small.world, small.setting)
     small.world.crises[0].stage, small.world.crises[0].outcome = kinds.CRISIS_ENDED, outcome
     live(small, 80)

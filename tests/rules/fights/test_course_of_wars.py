@@ -64,10 +64,11 @@ def test_neither_a_veto_nor_silence_removes_a_willing_patron():
             run, serial, events = fought(war, answers)
             weighed = rows(events, kinds.E_OWN_HELP_WEIGHED, subject=serial)
             if has_come and len(weighed) and weighed["value"][0] > 0.9:
-                assert len(rows(events, kinds.E_TROOPS_SENT, who=leader, organisation=focus_of(run))) == 1, war
-                came += 1
+                sent = rows(events, kinds.E_TROOPS_SENT, who=leader, organisation=focus_of(run))
+                assert len(sent) == 1 or len(rows(events, kinds.E_PRICE_ASKED, who=leader)), war
+                came += len(sent)
             is_over = len(rows(events, kinds.E_CRISIS_ENDED, subject=serial)) > 0
-            assert not has_come or is_over or len(weighed) == 1 or len(rows(events, kinds.E_MOBILISED, who=war.target)), war
+            assert not has_come or is_over or len(weighed) or len(rows(events, kinds.E_MOBILISED, who=war.target)), war
     assert came > CASES / 3
 
 

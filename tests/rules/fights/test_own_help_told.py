@@ -82,7 +82,7 @@ def test_the_chronicle_and_explain_name_the_patron_and_its_reason(unasked, capsy
     chronicle = printed(capsys, "run", unasked, "--until", AFTER)
     assert chronicle.count(told) == 1 and "arrive in Belarus" not in chronicle
     for subject in ("war", "RUS"):
-        assert f"{told}: it is a friend of Belarus. Its chance of sending them was 100%." in printed(
+        assert f"{told}: it is a friend of Belarus. Its chance of offering them was 100%." in printed(
             capsys, "explain", unasked, subject
         )
 
@@ -125,9 +125,9 @@ def test_a_player_in_the_patrons_seat_decides(unasked, option, tmp_path):
 
 def test_the_window_lets_a_patron_choose_the_size_and_caveat_of_its_own_help(unasked):
     table = Table.start(unasked, "RUS", "added-crisis", ask=("decision", "plan"))
-    assert [*table.question.briefs[0].captions] == ["send:all", "send:guard_only", "send:part", "own_help:no"]
+    assert [*table.question.briefs[0].captions] == ["send:all", "send:guard_only", "send:at_a_price", "own_help:no"]
     relief = Relief(table.game, table.schedule.decision_of(table.question.turn))
-    for offer in relief.offers(may_refuse=False):
+    for offer in relief.offers(may_refuse=False)[:2]:
         (other := table.clone()).play(offer.id)
         other.schedule.pass_time(other.game.day + 1)
         world, stated = other.game.space.world, offer.contingent

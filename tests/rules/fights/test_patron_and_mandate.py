@@ -50,12 +50,12 @@ def grant_lawful_troops(decision):
 
 
 def surprises(run, serial, answer, days=16):
-    """Return each day's backing less the expected one, while the fight lasts."""
+    """Return each day's backing less the expected one, until the fight ends or a lost place reopens the answer."""
     daily = [0.0]
     for _ in range(days):
         run.space.world.theatres["next_turn"] = run.space.world.now["theatre_due"] = run.day  # a turn may fall on any day
         live(run, 1, answer)
-        if theatre_of(run, serial) >= 0:
+        if theatre_of(run, serial) >= 0 and crisis_of(run, serial).places_lost == 0:
             daily.append(run.space.world.theatres["surprise"][theatre_of(run, serial)])
     return np.array(daily)
 

@@ -41,6 +41,10 @@ def roll_call_beat(scene: CrisisScene) -> Beat | None:
         chamber, ruling, scene.view._replace(subject=(spots[0].at,)), spots, _what_follows(scene, ruling.passed)
     )
     stage = stage._replace(tally_before=(*stage.tally_before, *scene.stakes))
+    if (first := scene.episode.first_refusal) is not None and first.ruling.day < day:
+        refused = translate("Refused on {day}", day=format_day(int(first.ruling.day), year=False))
+        again = Block(translate("The first appeal"), refused, "second")
+        stage = stage._replace(tally_before=(*stage.tally_before, again), tally=(*stage.tally, again))
     if scene.episode.answer == "ruled out":
         text = translate("Troops are ruled out, because {reason}.", reason=BECAUSE[scene.episode.bar])
         stage = stage._replace(card_before=stage.card_before and stage.card_before._replace(text=text))

@@ -44,7 +44,7 @@ def test_the_authors_crisis_comes_first_under_its_own_title(tmp_path, monkeypatc
         answers.append(screen.round.prompt.pages[0].tiles[0].id)
         screen.answer(answers[-1])
         to_the_question(stage, screen)
-    assert answers[:3] == ["asked-appeal:defence", "plan:hold", "vote:yes"] and HAND not in kinds
+    assert answers[:3] == ["asked-appeal:defence", "plan:fall_back", "vote:yes"] and HAND not in kinds
     votes = [one for one in screen.game.rulings if one.target == "TJK" and one.instrument == "collective_defence"]
     assert screen.game.goals("TJK")[0].is_won and any(one.passed for one in votes)
     stage.app.close()
@@ -77,7 +77,7 @@ def test_an_ally_is_asked_readably_and_only_about_the_main_war(tmp_path, monkeyp
     ("event", "start", "goals"),
     [
         ("title: 'A \"long\" 100% {war}: " + "and on " * 9 + "', do: [war: {from: Poland, on: BLR}]", "",
-         {"BLR": "hold lives army", "POL": "prevail spare", "RUS": "hold spare"}),
+         {"BLR": "security office independence", "POL": "prevail office", "RUS": "security office trust"}),
         ("crisis: {kind: disaster, target: KGZ}", "start: 2023-05-01", {"KGZ": "aid office"}),
     ],
 )  # fmt: skip

@@ -49,9 +49,9 @@ def invasion(tmp_path_factory: pytest.TempPathFactory) -> str:
     return str(file)
 
 
-def after_appeal(world: str, seat: str, bookmark: str, seed: int) -> Game:
+def after_appeal(world: str, seat: str, bookmark: str, seed: int, *overrides: str) -> Game:
     """Return a finished short start in which the player has asked for troops, and left all before that to ministers."""
-    table = Table.start(world, seat, bookmark, seed, WINDOW_KINDS)
+    table = Table.start(world, seat, bookmark, seed, WINDOW_KINDS, overrides=overrides)
     while not table.question.move("appeal:rapid_reaction_force"):
         table.play(PASS)
     table.play("appeal:rapid_reaction_force")
@@ -64,9 +64,15 @@ def after_appeal(world: str, seat: str, bookmark: str, seed: int) -> Game:
 @pytest.fixture(scope="module")
 def vetoed() -> CrisisScene:
     """Armenia's war, in which troops are vetoed and observers are granted two days later."""
-    game = after_appeal("armenia-2021", "ARM", "one-brigade", 918615506)
+    game = after_appeal("armenia-2021", "ARM", "one-brigade", 918615506, "parameters.appeals_most=1")
     story = PlayedStory(game, date(2022, 9, 11).toordinal())
     return CrisisScene(story, story.episodes[-1], "standard")
+
+
+def test_the_roll_call_of_a_second_appeal_recalls_the_first() -> None:
+    story = PlayedStory(after_appeal("armenia-2021", "ARM", "one-brigade", 918615506), date(2022, 9, 11).toordinal())
+    tally = roll_call_beat(CrisisScene(story, story.episodes[-1], "standard")).stage.tally
+    assert [block.result for block in tally] == ["Adopted", "Refused on 14 September"]
 
 
 def test_a_shorter_mandate_is_offered_with_the_troops_that_it_leaves(invasion: str) -> None:
@@ -128,7 +134,7 @@ def test_a_state_that_is_asked_for_troops_is_reminded_of_its_other_war(invasion:
     for answer in ("vote:yes", "send:all"):
         while not table.question.move(answer):
             table.play(PASS)
-        assert ("You are at war with Ukraine, and 70" in table.question.briefs[0].text) == (seat == "RUS")
+        assert ("You are at war with Ukraine, and most" in table.question.briefs[0].text) == (seat == "RUS")
         table.play(answer)
 
 

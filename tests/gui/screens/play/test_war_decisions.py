@@ -23,6 +23,7 @@ def wars(table, *preferred):
 
 def test_the_report_follows_the_orders_in_force_and_each_preview_its_answer():
     table, reports = Table.start("armenia-2021", "ARM", "one-brigade", 1, WINDOW_KINDS), []
+    table.schedule.wars.asks_every_turn = True
     for war in wars(table, "plan:guard"):
         (page,), wording = war_prompt(table.question, war, "standard", "").pages, PlanWords(war)
         assert all(page.previews[plan.id].card.text == wording.report(plan) for plan in war.plans)
@@ -41,16 +42,23 @@ def test_answers_differ_and_a_race_is_for_a_town_that_may_fall_before_help_comes
             assert now.falls[town] > 0.05 and not now.relieved_in < now.falls_in[town] < NEVER
 
 
-def test_an_ally_is_asked_when_the_relief_has_gathered_and_a_running_attack_is_not_offered_as_new(invasion):  # noqa: F811
-    table = Table.start(invasion, "RUS", ADDED_CRISIS, 4, WINDOW_KINDS)
-    while not table.question.move("send:all"):
-        table.play("vote:yes" if table.question.move("vote:yes") else "pass")
-    table.play("send:all")
-    war = next(war for war in wars(table) if war.point.kind == "relieved")
-    storm = next(plan for plan in war.plans if plan.kind == "attack")
-    assert PlanWords(war).title(storm).startswith("Storm")
-    table.play(storm.id)
-    to_plan(table)
-    table.game.rewind(int(war.fight.theatre["next_turn"]) + 1)
-    later = type(war)(table.game, "RUS", war.battle.serial, war.point)
-    assert PlanWords(later).title(storm).startswith("Keep attacking")
+def test_the_staff_asks_once_and_a_government_with_its_portrait_asks_the_rest(invasion):  # noqa: F811
+    table, asked = Table.start(invasion, "TJK", ADDED_CRISIS, 2, WINDOW_KINDS), {}
+    while not table.question.move("asked-appeal:defence"):
+        table.play("pass")
+    table.play("asked-appeal:defence")
+    for war in wars(table):
+        (page,) = war_prompt(table.question, war, "standard", "").pages
+        assert war.is_of_staff == (not asked) == (not page.stage.card.face)
+        assert all(war.beats(one, other) for one in war.plans for other in war.plans if one != other)
+        asked[war.point.kind] = page.speaker or table.question.briefs[0].speaker, page.tiles[0].caption.price
+    assert asked["price"][0] == "RUS" and asked["price"][1].startswith("Independence \N{MINUS SIGN}")
+    assert asked["appeal"] == ("TJK", "Office \N{MINUS SIGN}6 if refused")
+
+
+def test_ministers_give_an_answer_that_is_best_on_every_count_and_say_so(invasion):  # noqa: F811
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    assert not any(war.is_of_staff for war in wars(table))
+    (title, reason), *_ = table.schedule.wars.taken.values()
+    assert title.startswith("Fall back on") and reason.startswith("Your ministers decide")
+    assert next(one["option"] for one in table.game.past_orders if one["kind"] == "command") == "fall_back"

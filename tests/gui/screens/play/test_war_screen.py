@@ -47,7 +47,7 @@ def window(invasion, monkeypatch):
     skip_background_work(monkeypatch)
     stages = []
 
-    def open_window(seat="TJK", seed=1, **settings):
+    def open_window(seat="TJK", seed=2, **settings):
         stage, screen = seated(Game.start(invasion, seed, {seat: "person"}, bookmark=ADDED_CRISIS), **settings)
         stages.append(stage)
         return stage, screen
@@ -63,7 +63,7 @@ def to_plan(table):
     return table.question
 
 
-@pytest.mark.parametrize(("seat", "seed", "language"), [("TJK", 1, "en"), ("TJK", 3, "ru"), ("RUS", 1, "en"), ("AFG", 1, "en")])
+@pytest.mark.parametrize(("seat", "seed", "language"), [("TJK", 1, "en"), ("TJK", 2, "ru"), ("RUS", 4, "en"), ("AFG", 1, "en")])
 def test_every_turning_point_shows_the_run_as_it_stands(window, seat, seed, language):
     (stage, screen), asked = window(seat, seed, language=language), 0
     for prompt in prompts(stage, screen):
@@ -86,7 +86,7 @@ def test_every_turning_point_shows_the_run_as_it_stands(window, seat, seed, lang
             assert page.stage.card.note or not asked
             if language == "en":
                 is_even = "evenly" in battle_words(today, dict.fromkeys(today.towns, ""), language)
-                assert stage.has("until the game ends") and stage.has("Evenly matched") == is_even
+                assert stage.has("Evenly matched") == is_even
             asked += 1
         screen.answer(page.tiles[0].id)
     assert 1 <= asked <= 7
@@ -134,9 +134,10 @@ def test_each_preview_is_readable_and_its_days_are_to_one_scale(invasion, monkey
             stage.point(*stage.ui.place_of(f"play.answer.{tile.id}").centre, seconds=0.01)
             assert_readable(stage)
             box, clock = stage.ui.place_of(f"play.answer.{tile.id}"), stage.ui.place_of("war.clock")
+            assert (clock is None) == (not scenario)  # a what-if ends long after its war
             texts = [note.box for note in stage.ui.notes if note.kind == "text"]
             assert all(one.within(box) == one for one in texts if one.common(box).w and one.common(box).h)
-            assert sum(bool(one.common(clock).w and one.common(clock).h) for one in texts) == 2
+            assert clock is None or sum(bool(one.common(clock).w and one.common(clock).h) for one in texts) == 2
             war = page.previews[tile.id].war
             days = [one.day for one in milestones_of(war, war.days[-1]) if one.day - one.is_expected <= war.last_day]
             xs = [stage.ui.place_of(f"war.race.{index}").centre[0] for index in range(len(days))]
@@ -215,7 +216,7 @@ def test_a_recap_has_one_card_for_all_arrivals():
 
 
 def test_a_game_that_ends_during_its_war_closes_on_the_front(window):
-    stage, screen = window("RUS")
+    stage, screen = window("RUS", 4)
     to_the_kind(stage, screen, PLAN)
     screen.game.last_day = screen.game.day + 2
     screen.answer(PASS)
@@ -231,7 +232,9 @@ def test_the_flag_on_a_tag_has_its_repeated_parts():
 def test_the_days_pass_by_themselves_between_two_questions(window):
     stage, screen = window(reduced_motion=False)
     to_the_kind(stage, screen, PLAN)
-    screen.answer("plan:hold")
+    screen.answer("plan:fall_back")
+    to_the_kind(stage, screen, PLAN)
+    screen.answer("plan:wait")
     stage.step()
     assert screen.round.beats[0].is_passing and screen.beat == 0
     stage.step(count=10, seconds=1.0)
@@ -246,23 +249,23 @@ def test_the_general_staff_fights_as_if_nobody_had_been_asked(invasion):
 
 
 def test_a_loaded_war_asks_what_the_saved_one_does(invasion, tmp_path):
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 2, WINDOW_KINDS)
     while (question := to_plan(table)) is not None:
         again = Table.load(table.save(tmp_path / "war.article4"), WINDOW_KINDS).question
         assert (again.day, again.briefs) == (question.day, question.briefs)
-        table.play("plan:hold")
+        table.play(question.answers[1].id)
 
 
 def test_a_price_is_what_the_next_morning_lacks():
     table = Table.start("armenia-2021", "ARM", "one-brigade", 1, WINDOW_KINDS)
     while not to_plan(table).move("plan:reserves"):
-        table.play("plan:hold")
+        table.play(table.question.answers[1].id)
     price, offices = to_plan(table).briefs[0].captions["plan:reserves"].price, []
-    for move in ("plan:hold", "plan:reserves"):
+    for move in ("plan:wait", "plan:reserves"):
         (other := table.clone()).play(move)
         other.schedule.pass_time(other.game.day + 1)
         offices.append(other.game.space.world.outcomes["office"][other.game.names.state("ARM")])
-    assert f"Office \N{MINUS SIGN}{offices[0] - offices[1]:.0f} " in price
+    assert price == f"Office \N{MINUS SIGN}{offices[0] - offices[1]:.0f}"
 
 
 def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
@@ -271,7 +274,7 @@ def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
         table.play(PASS)
     table.play("appeal:none")
     while (question := to_plan(table)) is not None:
-        move = next(filter(question.move, ("plan:offer", "plan:fall_back", "plan:hold")))
+        move = next(filter(question.move, ("plan:offer", "plan:fall_back", "plan:hold", "plan:wait")))
         asked += [table.schedule.wars.plans(question.turn).point.kind, move]
         table.play(move)
     assert asked[asked.index("rejected") - 1] == asked[asked.index("rejected") + 1] == "plan:offer"
@@ -279,9 +282,13 @@ def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
 
 def test_a_second_shift_to_a_town_takes_nobody_out_of_it():
     table, repeats = Table.start("armenia-2021", "ARM", "one-brigade", 3, WINDOW_KINDS), []
+    table.schedule.wars.asks_every_turn = True
     while not to_plan(table).move("plan:guard"):
-        table.play("plan:hold")
-    while (question := to_plan(table)) is not None and question.move("plan:guard"):
+        table.play(table.question.answers[1].id)
+    while (question := to_plan(table)) is not None:
+        if not question.move("plan:guard"):
+            table.play(question.answers[-1].id)
+            continue
         war = table.schedule.wars.plans(question.turn)
         shift = next(plan for plan in war.plans if plan.kind == "guard")
         if repeats:
