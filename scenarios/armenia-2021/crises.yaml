@@ -119,10 +119,6 @@ events:
       - shift: {stance: [KGZ, ARM], by: 0.1}
       - shift: {stance: [TJK, ARM], by: 0.1}
     source: "assumption: it offsets what the war takes from the allies' will to help, so that the odds shown before it stay true"
-  allies_called_again:
-    on: {what: appeal_made, crisis: armenia_sept_2022, organisation: CSTO}
-    if: "flag(appealed) and days_since(allies_called) > 0"
-    do: [{set: {flag: appealed_again, to: true}}]
   allies_called:
     on: {what: appeal_made, crisis: armenia_sept_2022, organisation: CSTO}
     do: [{set: {flag: appealed, to: true}}]

@@ -12,9 +12,7 @@ diverges: 2021-04-26
 replace: [bookmarks, calendar, endings, measures, expect, events.ukraine_2022, events.luhansk_2022, events.donetsk_2022]
 remove:
   - flags.appealed
-  - flags.appealed_again
   - events.allies_called
-  - events.allies_called_again
   # The war in Ukraine is not fought on the map, and these events need it there.
   - events.donbas_2022
   - events.donbas_2022_offer

@@ -53,6 +53,7 @@ def test_the_attacker_gains_what_the_defender_loses_and_flight_saves_no_army(inv
     fight = game.space.world.main_fight[0]
     assert values(table, "AFG")["prevail"] == pytest.approx((fight["ground_lost"] + fight["ground_taken"]) / 2)
     assert values(table, "TJK")["security"] < 1.0 - values(table, "AFG")["prevail"] / 2 and fight["army_lost"] > 0.3
+    assert values(table, "TJK")["office"] < 0.7 * (1.0 - fight["recalled"] / fight["army"]) + 1e-6
 
 
 def test_an_order_costs_the_office_that_it_states():

@@ -53,6 +53,8 @@ def decide(world, setting, motion, crisis):
     row = log_motion(world, motion, crisis, adopted)
     if row >= 0:
         count(world, row, yes, no, abstain, absent=absent, barred=barred)
+    if crisis >= 0 and proposal.matter == kinds.USE_OF_FORCE and world.votes[motion, proposal.target].choice == kinds.NO:
+        world.crises[crisis].second_appeal = kinds.SECOND_APPEAL_ANSWERED  # no new facts undo a state's own veto
     if proposal.business == deals.RENEWAL:
         settle_votes(world, setting, motion, proposal.verdict != kinds.NO_VERDICT)
         settle_renewal(world, setting, motion, adopted)

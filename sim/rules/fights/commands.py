@@ -11,7 +11,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.contingents import AS_ORDERED
-from sim.rules.world.gauges import charge_call_up
+from sim.rules.world.gauges import charge_call_up, charge_gauges
 from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
 
 CALL_UP = 0.2
@@ -73,12 +73,18 @@ def assign(world, setting, theatre, state, place):
 
 
 @rule
-def recall(world, theatre, formation):
-    """Withdraw a formation. Its troops return to the reserves and can be called up again."""
+def recall(world, setting, theatre, formation):
+    """Withdraw a formation. Its troops return to the reserves and can be called up again.
+
+    In a what-if's game, an attacked government that sends a share of its army home loses that share of its first office.
+    """
     record = world.formations[theatre, formation]
     world.theatre_sides[theatre, record.side].reserve += record.men
     if record.side == words.HOLDER and world.theatres[theatre].crisis == world.main_fight[0].crisis:
-        world.main_fight[0].recalled += record.men
+        fight, contest = world.main_fight[0], world.theatres[theatre]
+        fight.recalled += record.men
+        if fight.has_gauges == 1 and (contest.aim == words.LAND or contest.aim == words.CLASH):
+            charge_gauges(world, record.owner, setting.parameters[0].gauge_start * share(ratio(record.men, fight.army)), 0.0)
     record.men = 0.0
     if formation >= words.FIRST[2]:
         clear_formation(record)
@@ -199,7 +205,7 @@ def obey_one(world, setting, decision):
     elif option == words.ASSIGN:
         assign(world, setting, theatre, decision.state, value)
     elif option == words.RECALL:
-        recall(world, theatre, value // words.PACKED)
+        recall(world, setting, theatre, value // words.PACKED)
     elif option == words.TALKS:
         hold_fire(world, theatre, decision.state)
     elif option == words.EXTEND:

@@ -9,6 +9,7 @@ from sim.rules.vocab import deeds, kinds
 from sim.rules.vocab.arithmetic import logistic, ratio
 from sim.rules.world.aid_costs import part_of_bill
 from sim.rules.world.calendars import has_calendar
+from sim.rules.world.crises.appeals import is_second_appeal
 from sim.rules.world.military.means import leadership_lacking
 from sim.rules.world.pools import crisis_slot
 from sim.rules.world.promises import pull_on_vote
@@ -114,6 +115,10 @@ def weigh_case(world: WorldRows, setting: SettingRows, motion: int, voter: int, 
     if word > 0.0 or (word < 0.0 and is_contested):  # a no to the claim is no refusal of lesser help
         vote.term_anticipation += word
         vote.on_claim = kinds.YES if word > 0.0 else kinds.NO
+    elif is_ruling(proposal) and is_second_appeal(crisis):
+        if world.positions[crisis_slot(world, crisis.serial), voter].deed == deeds.VOTED_AGAINST:  # it has denied this in public
+            vote.term_anticipation -= setting.parameters[0].second_appeal_face
+            vote.on_claim = kinds.NO
 
 
 @rule

@@ -2271,6 +2271,7 @@ class ParameterRow:
     price_aversion: float
     lost_town_evidence: float
     second_appeal_hope: float
+    second_appeal_face: float
     second_refusal: float
     reinforcement: float
     deterrence_charter_cases: float

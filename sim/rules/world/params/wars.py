@@ -25,6 +25,8 @@ WAR_PARAMETERS: tuple[Parameter, ...] = (
     assumed("price_aversion", 25.0, 0.0, 100.0, "logit", "reluctance to pay a patron, per unit of dependence"),
     assumed("lost_town_evidence", 0.1, 0.0, 1.0, "index", "clarity that a lost town adds to a second appeal in a war"),
     assumed("second_appeal_hope", 0.3, 0.01, 1.0, "share", "chance of troops below which a state is less ready to ask again"),
+    assumed("second_appeal_face", 1.5, 0.0, 4.0, "logit", "reluctance to uphold a claim that the member has vetoed before",
+            "judgement: half of `ruling_commitment`, since the new facts give an excuse"),
     assumed("second_refusal", 0.06, 0.0, 0.5, "index", "legitimacy that a government loses when it is refused troops twice"),
     assumed("reinforcement", 1000.0, 100.0, 10000.0, "persons per day", "troops that a large army brings up against an incursion",
             "judgement: Russia gathered about 50,000 at Kursk in two months of 2024; model-labelled, from memory"),
