@@ -70,7 +70,8 @@ def vetoed() -> CrisisScene:
 
 
 def test_the_roll_call_of_a_second_appeal_recalls_the_first() -> None:
-    story = PlayedStory(after_appeal("armenia-2021", "ARM", "one-brigade", 918615506), date(2022, 9, 11).toordinal())
+    game = after_appeal("armenia-2021", "ARM", "one-brigade", 918615506, "parameters.second_appeal_face=0")
+    story = PlayedStory(game, date(2022, 9, 11).toordinal())
     tally = roll_call_beat(CrisisScene(story, story.episodes[-1], "standard")).stage.tally
     assert [block.result for block in tally] == ["Adopted", "Refused on 14 September"]
 
