@@ -61,18 +61,25 @@ def test_a_patron_whose_stake_suffices_asks_nothing(values):
 def test_a_refused_state_appeals_once_more_after_a_loss_and_pays_for_a_second_refusal():
     again = 0
     for war in wars(CASES):
-        run, serial, events = fought(war, everybody_votes(kinds.NO), days=60)
+        vetoes = everybody_votes(kinds.NO, but=war.target)
+        run, serial, events = fought(war, vetoes, days=60)
         days = rows(events, kinds.E_APPEAL, subject=serial, organisation=focus_of(run))["day"]
         assert len(days) <= 2, war
         if len(refusals := rows(events, kinds.E_REFUSED_AGAIN, subject=serial)):
             assert (rows(events, kinds.E_PLACE_FELL, subject=serial)["day"] <= days[1]).any(), war
             until = int(refusals["day"][0]) + 1 - war.run().day
             changes = (with_parameters(second_refusal=cost) for cost in (0.0, 0.06))
-            runs = (fought(war, everybody_votes(kinds.NO), change, until)[0] for change in changes)
+            runs = (fought(war, vetoes, change, until)[0] for change in changes)
             free, charged = (one.space.world.states["legitimacy"][war.target] for one in runs)
             assert charged < free or free == 0.0, war
             again += 1
     assert again >= 5
+
+
+def test_a_state_that_has_vetoed_its_own_request_has_no_second_appeal():
+    for war in wars(CASES // 4):
+        run, serial, events = fought(war, everybody_votes(kinds.NO), days=40)
+        assert len(rows(events, kinds.E_APPEAL, subject=serial, organisation=focus_of(run))) == 1, war
 
 
 @pytest.mark.parametrize("kind", [kinds.AGGRESSION, kinds.INSURGENCY, kinds.UNREST])
