@@ -20,7 +20,9 @@ from sim.scenario.start import Start
 WIDTH = 80
 INDENT = " " * len("2022-09-12  ")
 OF_OWN_HELP = (kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_TROOPS_RETURNED, kinds.E_OWN_HELP_REFUSED, *OF_A_PRICE)
-OF_ITS_COURSE = (*OF_A_CRISIS, *OF_OWN_HELP, *CAPTURES, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW, kinds.E_REFUSED_AGAIN)
+OF_ITS_COURSE = (
+    *OF_A_CRISIS, *OF_OWN_HELP, *CAPTURES, kinds.E_ESCALATED, kinds.E_ATTACKER_WITHDREW, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
+)  # fmt: skip
 OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_GONE)
 
 

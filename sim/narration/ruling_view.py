@@ -8,7 +8,7 @@ from sim.narration.motions import describe_motion
 from sim.narration.refusals import Ground, ground_of
 from sim.narration.rulings import VoteReason, article_of, headline, reasons, verdict_words
 from sim.rules.engine.run import Ruling
-from sim.rules.vocab import kinds
+from sim.rules.vocab import deals, kinds
 from sim.scenario.models.name_index import Names
 
 
@@ -41,6 +41,7 @@ class RulingView(NamedTuple):
     headline: str
     motion: str
     claim: str | None = None
+    is_renewal: bool = False
 
     @property
     def date(self) -> date:
@@ -91,4 +92,5 @@ def decided(ruling: Ruling, names: Names) -> RulingView:
         headline(ruling, names, article),
         describe_motion(r, names),
         case_name(r.claim),
+        bool(r.business == deals.RENEWAL),
     )

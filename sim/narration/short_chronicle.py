@@ -34,7 +34,7 @@ OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 OF_A_PRICE = (kinds.E_HELP_BOUGHT, kinds.E_PRICE_REFUSED, kinds.E_CAVEAT_BOUGHT)
 GRAVE = (
     kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED,
-    *CAPTURES, *OF_A_PRICE, kinds.E_REFUSED_AGAIN,
+    *CAPTURES, *OF_A_PRICE, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
 )  # fmt: skip
 """Kinds that, like an escalation, make a crisis more than routine, however few die."""
 BEGAN = Message("{text}; the fighting began in {year}")

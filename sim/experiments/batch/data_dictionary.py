@@ -61,6 +61,9 @@ CRISES = RUN | {
     "troops_arrived": Column("", "a force in `deployments` arrived for this crisis, from any organisation"),
     "own_help_arrived": Column("", "troops arrived that an alliance's leading power sent on its own"),
     "help_bought": Column("", "the target paid a price in independence for a leading power's own troops"),
+    "renewals": Column("count", "votes that kept a council's force in the fight for another term"),
+    "mandate_lapsed": Column("", "a vote on such a renewal failed while the fighting went on"),
+    "departures": Column("count", "allies that left a war on a front out of weariness, or any fight after being outvoted"),
     "price_paid": Column("index", "the dependence that the target took on for such troops, or for the lifting of caveats"),
     "reaction": Column(
         "", "the attacker's last reaction to an answer on troops: withdrew, held or pressed_on; null if it had none"

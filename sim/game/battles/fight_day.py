@@ -13,10 +13,11 @@ from sim.rules.fights.battle import troops_by
 from sim.rules.fights.consequences import final_status
 from sim.rules.fights.front.combat import spirit_of
 from sim.rules.fights.losses import KILLED
-from sim.rules.vocab import contingents, kinds
+from sim.rules.vocab import contingents, deals, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.crises.appeals import is_before_council
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.layout import Setting, World
 from sim.rules.world.military.arrivals import troops_there
 from sim.rules.world.troops import side_helped
@@ -85,6 +86,8 @@ class FightDay(NamedTuple):
     """The share of its power that its will leaves to each side's own army. Will weakens an army only on a front."""
     balance: Balance | None = None
     """That of the main battle, if a screen has added it."""
+    renewal: int = NEVER
+    """On a front, the day of the council's next vote on keeping its force there."""
 
     @property
     def is_front(self) -> bool:
@@ -171,7 +174,24 @@ def read_fight(world: World, setting: Setting, slot: int, serial: int) -> FightD
     attackers = KILLED * float(units["lost"][units["side"] == words.CHALLENGER].sum())
     killed = max(0.0, float(theatre["dead"]) - attackers), attackers
     holder, challenger = (float(call(spirit_of, setting, side)) if theatre["is_front"] else 1.0 for side in sides)
-    return FightDay(today, theatre, sides, places, forces, help, answer, landing, answered, killed, (holder, challenger))
+    renewal = _renewal(world, slot, serial)
+    return FightDay(
+        today, theatre, sides, places, forces, help, answer, landing, answered, killed, (holder, challenger), renewal=renewal
+    )
+
+
+def _renewal(world: World, slot: int, serial: int) -> int:
+    forces, motions = world.deployments, world.proposals
+    is_open = (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["crisis"] == serial) & (motions["business"] == deals.RENEWAL)
+    if not call(has_rounds, world.theatres[slot]) or world.theatres["outcome"][slot] != words.RUNNING:
+        return NEVER
+    if is_open.any():
+        return int(motions["deadline"][is_open].min())
+    is_out = (
+        (forces["crisis"] == serial) & (forces["organisation"] >= 0) & np.isin(forces["stage"], (kinds.MOVING, kinds.IN_PLACE))
+    )
+    staying = forces[is_out & (forces["troops"] > 0.0) & (forces["leaves"] >= forces["mandate_until"])]
+    return int((staying["mandate_until"] + np.maximum(1, world.charters["days"][staying["organisation"]])).min(initial=NEVER))
 
 
 def forces_in(world: World, slot: int) -> Iterator[Force]:

@@ -8,6 +8,7 @@ from sim.game.battles.fight_day import FightDay
 from sim.game.briefs.war_reports import balance_words, cause_words, in_sentence, rounded
 from sim.narration.names import sentence_case
 from sim.rules.fights.prospects import SPENT
+from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.theatre import CHALLENGER, CONTESTED, HELD, HOLDER, RUNNING
 from sim.utils.language.translation import list_names, translate
 
@@ -92,6 +93,11 @@ def _of_allies(before: FightDay, after: FightDay, states: Sequence[str], languag
     for day in {one.arrives for one in landed}:
         senders = list_names((states[one.state] for one in landed if one.arrives == day), language)
         yield Dispatch(translate("Allied troops arrive", language), senders, side, True, day, is_arrival=True)
+    if before.renewal < after.day and before.renewal < after.renewal < NEVER:
+        yield Dispatch(translate("The mandate is renewed", language), "", side, True, before.renewal)
+    staying = {one.state for one in after.help if one.troops >= 1.0}
+    if gone := [states[one.state] for one in before.help if one.there >= 1.0 and one.state not in staying]:
+        yield Dispatch(translate("Allies go home", language), list_names(gone, language), 1 - side, True)
     engaged = {one.row for one in before.forces if one.is_engaged}
     for one in (one for one in after.forces if one.is_guest and one.is_engaged and one.row not in engaged):
         name = states[one.owner] if one.owner >= 0 else translate("Allies", language)

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from sim.game.briefs import wording
 from sim.game.briefs.goals import goal_effect, with_goals
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand, Tone
+from sim.game.briefs.renewal import as_renewal
 from sim.game.diplomacy.motion_view import MotionFork, MotionReading, Voter
 from sim.game.forecasting.chapter_previews import help_before_and_after
 from sim.game.view.council import Council
@@ -50,9 +51,9 @@ def vote_brief(council: Council, serial: int) -> Brief:
     elif motion.may_go_unpaid:
         question += " " + translate(wording.UNPAID, language)
     is_on_troops = motion.claim is not None or kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS
-    is_asked_to_go = is_on_troops and motion.target != council.seat
+    is_asked_to_go = is_on_troops and motion.target != council.seat and not motion.is_renewal
     question = f"{question} {other_war_words(council, motion.crisis)}".strip() if is_asked_to_go else question
-    return Brief(
+    brief = Brief(
         kicker, title or question, question if title else "",
         translate("Do you go?" if is_asked_to_go else "How do you vote?", language),
         dict(_ballots(council, motion, is_asked_to_go) if council.seat else ()),
@@ -60,6 +61,7 @@ def vote_brief(council: Council, serial: int) -> Brief:
         stands_on(council, motion), (*_last_offer(council, serial),),
         motion.organisation, max(0, motion.crisis),
     )  # fmt: skip
+    return as_renewal(council, motion, brief) if motion.is_renewal else brief
 
 
 def other_war_words(council: Council, crisis: int) -> str:

@@ -27,6 +27,7 @@ HEADLINES = translatable({
     "refused": "The council sends no troops", "besieged": "The battle for {place}", "lull": "The front stands still",
     "rejected": "They reject your offer", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming", "price": "Troops, at a price",
+    "staying": "They stay, at a price",
     "caveat": "An attack, at a price", "appeal": "{place} has fallen", "appeal later": "The council may hear you again",
 })  # fmt: skip
 TITLES = translatable({
@@ -57,6 +58,7 @@ ICONS = {
 CALLS = translatable({
     "price": "It offers {n:,.0f} troops of its own, if you sign a treaty that ties your country to it.",
     "caveat": "Its {n:,.0f} troops only guard. They may attack if you sign a treaty that ties your country to it.",
+    "staying": "The mandate has lapsed. Its {n:,.0f} troops stay if you sign a treaty that ties your country to it.",
     "appeal": "The facts have changed, so you may ask the council once more.",
 })  # fmt: skip
 HOLDS = translatable((
@@ -105,9 +107,11 @@ class PlanWords:
         return brief._replace(crisis=war.battle.serial, speaker=names.states[speaker] if speaker >= 0 else "")
 
     @property
-    def _is_for_caveat(self) -> bool:
+    def _bargain(self) -> str:
+        """What a price is asked for: the lifting of a `caveat`, troops that are `staying`, or else new troops (`price`)."""
         crises = self.war.game.space.world.crises
-        return bool(crises["is_price_of_caveat"][crises["serial"] == self.war.battle.serial].any())
+        crisis = crises[crises["serial"] == self.war.battle.serial]
+        return "caveat" if crisis["is_price_of_caveat"].any() else "staying" if crisis["force_at_a_price"].any() else "price"
 
     def _speaker(self) -> int:
         """Return who asks: an ally with a price, an enemy with terms, or the leader of the seat's side; -1 for the staff."""
@@ -131,7 +135,7 @@ class PlanWords:
         """Return what the staff expects under a plan. News of help give the two armies only if nothing else can be said."""
         race, decision = [*self._race(self.war.outlook(plan))], self.war.call
         if decision is not None:
-            template = CALLS["caveat" if self._is_for_caveat else decision.kind]
+            template = CALLS[self._bargain if decision.kind == "price" else decision.kind]
             request = translate(template, self.language, n=rounded(decision.value))
             return " ".join((request, *race[:1]))
         is_help_news = self.war.point.kind == "answer" and self.fight.help
@@ -155,8 +159,8 @@ class PlanWords:
             row = int(plan.orders[-1].value) // words.PACKED
             is_there = any((one.row, one.goal) == (row, plan.place) for one in self.war.own)
             template = translatable("Keep guarding {place}") if is_there else translatable("Shift troops to {place}")
-        elif plan.kind == "pay" and self._is_for_caveat:
-            template = translatable("Pay for their attack")
+        elif plan.kind == "pay" and self._bargain != "price":
+            template = translatable("Pay for their attack") if self._bargain == "caveat" else translatable("Pay to keep them")
         elif plan.kind == "attack" and self.war.renews(plan):
             template = translatable("Keep attacking at {place}")
         elif plan.kind == "attack" and is_lost and not self.field.is_challenger:
@@ -202,7 +206,7 @@ class PlanWords:
     def _headline(self) -> str:
         war = self.war
         kind = self.fight.answer if war.point.kind == "answer" else war.point.kind
-        kind = "caveat" if kind == "price" and self._is_for_caveat else kind
+        kind = self._bargain if kind == "price" else kind
         kind = "alone" if kind == "refused" and self.fight.help else kind
         kind = "appeal later" if kind == "appeal" and war.point.place < 0 else kind
         role = "enemy" if self.field.is_challenger else ""

@@ -43,6 +43,7 @@ CHANGE_BANDS = (0.06, 0.3, 0.8, 1.5)
 FLOOR = 0.03
 """Added to the chances for and against, so that a hopeless or a certain case shows no large change."""
 QUESTIONS = translatable({
+    "renewal": "Do the allies stay in {state}?",
     "attack": "Is {state} under armed attack?", "meddling": "Is the violence in {state} directed from abroad?",
     "collective_defence": "Will the allies defend {state}?", "rapid_reaction_force": "Send the rapid reaction force to {state}?",
     "peacekeepers": "Send peacekeepers to {state}?", "material_aid": "Send material aid to {state}?",

@@ -23,7 +23,7 @@ from sim.rules.engine import motions
 from sim.rules.judgement.vote import note_position
 from sim.rules.orders.edits import Refusal
 from sim.rules.orders.prices import open_crisis_index, open_motion_index
-from sim.rules.vocab import kinds, law
+from sim.rules.vocab import deals, kinds, law
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
 from sim.scenario.models.name_index import Names
@@ -98,6 +98,7 @@ class MotionReading(NamedTuple):
     claim: Claim | None = None
     troops_chance: float | None = None
     may_go_unpaid: bool = False
+    is_renewal: bool = False
 
     def has_vote(self, state: str | None) -> bool:
         """Return whether a state may vote on the motion."""
@@ -302,6 +303,7 @@ def read(
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         chance_after_bids(space, reading) if with_bids else reading.chance(), describe_motion(row, names), claim,
         troop_chance(reading) if claim is not None and with_troops else None, reading.may_go_unpaid(),
+        bool(row.business == deals.RENEWAL),
     )  # fmt: skip
 
 

@@ -62,13 +62,25 @@ def is_grave(game: Game, seat: str, serial: int) -> bool:
         return True
     if game.skips_routine and _changes_little(game, seat, fork):
         return False
+    if motion.business == deals.RENEWAL:
+        return _is_grave_renewal(game, place, fork)
     if motion.crisis > 0:
         is_first = place != motion.target and not any(one.votes for one in game.rulings if one.crisis == motion.crisis)
-        return (is_first or motion.instrument in kinds.TROOPS) and motion.business != deals.RENEWAL
+        return is_first or motion.instrument in kinds.TROOPS
     if motion.proposer >= 0 and game.names.states[motion.proposer] in game.seats.people:
         return True
     is_routine = motion.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
     return not is_routine and fork.chance({place: kinds.YES}, DRAWS) >= DOUBTFUL
+
+
+def _is_grave_renewal(game: Game, place: int, fork: MotionFork) -> bool:
+    """Return whether a force on a front has a state's own troops, or defends that state and may not be renewed."""
+    world, motion = game.space.world, fork.proposal
+    if not world.theatres["is_front"][world.theatres["crisis"] == motion.crisis].any():
+        return False
+    if place == motion.target:
+        return fork.chance({place: kinds.YES}, DRAWS) <= 1.0 - DOUBTFUL
+    return bool(world.contingents["troops"][world.deployments["serial"] == motion.value, place].any())
 
 
 def _changes_little(game: Game, seat: str, fork: MotionFork) -> bool:

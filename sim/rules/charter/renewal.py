@@ -1,10 +1,12 @@
 """What happens when a force's mandate runs out: it goes home, or the council votes on keeping it in a fight."""
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.vocab import deals, kinds
+from sim.rules.vocab import contingents, deals, kinds
 from sim.rules.world.chronicle import log_event, schedule_wakeup
+from sim.rules.world.crises.memory import remember_leaving
 from sim.rules.world.crises.patrons import ask_for_own_help, patron_in_force
-from sim.rules.world.forces import order_home
+from sim.rules.world.crises.rounds import has_rounds
+from sim.rules.world.forces import order_home, withdraw_contingent
 from sim.rules.world.pools import crisis_slot, deployment_slot, open_proposal
 from sim.rules.world.rng import derive_key
 from sim.rules.world.row_types import DeploymentRow, SettingRows, WorldRows
@@ -23,8 +25,13 @@ def extend_mandate(world: WorldRows, deployment: DeploymentRow, days: int) -> No
 
 @rule
 def is_renewed_without_vote(world: WorldRows, deployment: DeploymentRow, day: int) -> bool:
-    """Return True for a council's force for collective defence that has served a full term by a day. Clause 4.3."""
-    term = int(world.charters[deployment.organisation].mandate_days)
+    """Return True for a council's force for collective defence that has served a full term by a day. Clause 4.3.
+
+    In a war with rounds the duty to help stays, but the joint force needs a vote.
+    """
+    term, crisis = int(world.charters[deployment.organisation].mandate_days), crisis_slot(world, deployment.crisis)
+    if crisis >= 0 and world.crises[crisis].theatre >= 0 and has_rounds(world.theatres[world.crises[crisis].theatre]):
+        return False
     return deployment.instrument == kinds.COLLECTIVE_DEFENCE and day - deployment.decided >= term
 
 
@@ -33,8 +40,7 @@ def is_renewed_without_vote(world: WorldRows, deployment: DeploymentRow, day: in
 def end_mandate(world: WorldRows, force: int) -> None:
     """Act on a mandate that has run out. Clauses 4.3, PK.1.
 
-    Collective defence is owed while the attack lasts, unless the council cut its mandate short. Any other force that is still
-    in a fight stays until the council has voted on it again.
+    A force that is still in a fight, unless it `is_renewed_without_vote`, stays until the council has voted on it again.
     """
     deployment, today = world.deployments[force], world.now[0].day
     crisis = crisis_slot(world, deployment.crisis) if deployment.organisation >= 0 else -1
@@ -84,6 +90,17 @@ def ask_patron_to_stay(world: WorldRows, setting: SettingRows, motion: int, forc
 
 
 @rule
+def release_opponents(world: WorldRows, motion: int, force: int) -> None:
+    """Let the members that were outvoted on a renewal take their contingents home."""
+    proposal = world.proposals[motion]
+    for state in range(world.states.shape[0]):
+        if world.votes[motion, state].choice == kinds.NO and world.contingents[force, state].troops > 0.0:
+            log_event(world, kinds.E_GAVE_UP, who=state, whom=proposal.target, subject=proposal.crisis)
+            withdraw_contingent(world, force, state, contingents.AS_ORDERED)
+            remember_leaving(world, force, state)
+
+
+@rule
 def settle_renewal(world: WorldRows, setting: SettingRows, motion: int, is_adopted: bool) -> None:
     """Keep a force for as long again as it has been there, or send it home. One whose fight is over leaves as it would have."""
     proposal, today = world.proposals[motion], world.now[0].day
@@ -95,10 +112,11 @@ def settle_renewal(world: WorldRows, setting: SettingRows, motion: int, is_adopt
     if proposal.verdict != kinds.NO_VERDICT:
         log_event(
             world, kinds.E_MANDATE_RENEWED if is_adopted else kinds.E_MANDATE_NOT_RENEWED, who=deployment.host,
-            organisation=proposal.organisation, subject=proposal.serial, value=float(days),
+            organisation=proposal.organisation, subject=proposal.serial, detail=proposal.crisis, value=float(days),
         )  # fmt: skip
     if is_adopted:
         extend_mandate(world, deployment, days)
+        release_opponents(world, motion, force)
     elif not ask_patron_to_stay(world, setting, motion, force):
         deployment.leaves = today
         order_home(world, force)

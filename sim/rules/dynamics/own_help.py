@@ -15,8 +15,9 @@ from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.crises.expeditions import count_troops, open_own_help
 from sim.rules.world.crises.memory import remember_troops
 from sim.rules.world.crises.patrons import ask_for_own_help, is_patron_deciding, most_own_help, patron_to_ask
+from sim.rules.world.forces import order_home
 from sim.rules.world.military.belligerents import fighters_sent
-from sim.rules.world.pools import close_decision, crisis_slot
+from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import commitment_under
 
@@ -109,9 +110,10 @@ def take_patrons_answer(world: WorldRows, setting: SettingRows, question: int) -
     is_judged, lapsed = decision.chosen_by == kinds.BY_JUDGEMENT, force_awaiting(world, decision.serial)
     close_decision(world, question)
     is_over = is_moot(world, crisis, patron)
+    staying = -1
     if lapsed >= 0:
-        end_lapsed_force(world, setting, lapsed, patron, troops if option >= SEND and not is_over else 0.0)
-    if lapsed >= 0 or is_over:
+        staying = end_lapsed_force(world, setting, lapsed, patron, troops if option >= SEND and not is_over else 0.0)
+    if is_over or (lapsed >= 0 and staying < 0):
         return
     record = world.crises[crisis]
     if option < SEND:
@@ -125,8 +127,9 @@ def take_patrons_answer(world: WorldRows, setting: SettingRows, question: int) -
     has_price = option == SEND_AT_A_PRICE or (is_judged and not waives_price(world, setting, record, patron))
     price = price_of_help(world, setting, record, patron, troops) if has_price else 0.0
     if price >= LEAST_PRICE:
+        record.force_at_a_price = world.deployments[staying].serial if staying >= 0 else 0
         ask_price(world, record, patron, troops, price)
-    else:
+    elif staying < 0:
         send_own_troops(world, setting, crisis, patron, troops, caveat=GUARD_ONLY if option == SEND_TO_GUARD else NO_CAVEAT)
 
 
@@ -140,17 +143,21 @@ def take_hosts_answer(world: WorldRows, setting: SettingRows, question: int) -> 
     if is_moot(world, crisis, patron):
         return
     record = world.crises[crisis]
+    staying = deployment_slot(world, record.force_at_a_price) if record.force_at_a_price > 0 else -1
     if option == 1:
         pay_price(world, setting, record, patron)
         if record.is_price_of_caveat == 1:
             lift_caveat(world, record, patron)
-        else:
+        elif record.force_at_a_price == 0:
             send_own_troops(world, setting, crisis, patron, troops, caveat=NO_CAVEAT)
     else:
         log_event(
             world, kinds.E_PRICE_REFUSED, who=record.target, whom=patron, organisation=record.organisation, subject=record.serial
         )
-    record.is_price_of_caveat = 0
+        if staying >= 0:
+            world.deployments[staying].leaves = world.now[0].day
+            order_home(world, staying)
+    record.is_price_of_caveat, record.force_at_a_price = 0, 0
 
 
 @rule

@@ -69,15 +69,15 @@ def log_own_troops(world: WorldRows, crisis: CrisisRow, patron: int, kind: int, 
 
 @rarely_called
 @rule
-def end_lapsed_force(world: WorldRows, setting: SettingRows, lapsed: int, patron: int, staying: float) -> None:
-    """Order a force home, except for up to `staying` of the patron's troops, which become its own help.
+def end_lapsed_force(world: WorldRows, setting: SettingRows, lapsed: int, patron: int, staying: float) -> int:
+    """Order a force home, except for up to `staying` of the patron's troops. Return the force that these become, or -1.
 
     Those of them that have yet to arrive are logged as sent by the patron, so that results count no arrival twice.
     """
     deployment, troops = world.deployments[lapsed], min(staying, world.contingents[lapsed, patron].troops)
-    deployment.awaited_decision = 0
+    deployment.awaited_decision, force = 0, -1
     if deployment.stage != kinds.MOVING and deployment.stage != kinds.IN_PLACE:
-        return
+        return force
     if troops > 0.0:
         crisis = world.crises[crisis_slot(world, deployment.crisis)]
         force = open_own_help(world, crisis)
@@ -89,3 +89,4 @@ def end_lapsed_force(world: WorldRows, setting: SettingRows, lapsed: int, patron
             log_own_troops(world, crisis, patron, kinds.E_TROOPS_SENT, coming)
     deployment.leaves = world.now[0].day
     order_home(world, lapsed)
+    return force

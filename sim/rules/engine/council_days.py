@@ -21,6 +21,7 @@ from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.calendars import is_announced
 from sim.rules.world.crises.appeals import is_before_council
 from sim.rules.world.crises.patrons import patron_in_force
+from sim.rules.world.pools import deployment_slot
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 LONGEST = 120
@@ -131,5 +132,6 @@ def renew_ahead(world: WorldRows, setting: SettingRows, crisis: int) -> None:
     now.day = today
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[record.theatre, index]
-        if guest.deployment == deployment.serial and deployment.stage == kinds.WITHDRAWING:
-            guest.leaves = deployment.leaves
+        own = deployment_slot(world, guest.deployment) if guest.deployment > 0 else -1
+        if own >= 0 and world.deployments[own].stage == kinds.WITHDRAWING:
+            guest.leaves = world.deployments[own].leaves

@@ -27,7 +27,7 @@ def add_row(harvested: Harvest, number: int, serial: int) -> int:
     row = harvested.crises[index]
     row.serial, row.risk, row.first_asked, row.reaction = serial, history.NO_RISK, -1, kinds.NO_ESCALATION
     row.ended, row.outcome, row.chance, row.belief, row.dead, row.advance = 0, -1, 0.0, -1.0, 0.0, -1.0
-    row.bought, row.price = 0, 0.0
+    row.bought, row.price, row.renewals, row.lapsed, row.departures = 0, 0.0, 0, 0, 0
     for position in range(harvested.captures.shape[2]):
         harvested.captures[index, 0, position] = 0
         harvested.captures[index, 1, position] = 0
@@ -150,7 +150,8 @@ def note_causes(world: WorldRows, setting: SettingRows, harvested: Harvest, inde
 def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest, number: int, event: ChronicleRow) -> None:
     """Record an event for which `is_about_crisis` holds in the row of its crisis."""
     is_new = event.kind == kinds.E_CRISIS_OPENED
-    index = add_row(harvested, number, event.subject) if is_new else find_row(harvested, number, event.subject)
+    serial = event.detail if event.kind == kinds.E_MANDATE_RENEWED or event.kind == kinds.E_MANDATE_NOT_RENEWED else event.subject
+    index = add_row(harvested, number, serial) if is_new else find_row(harvested, number, serial)
     if index < 0:
         return
     row = harvested.crises[index]
@@ -170,6 +171,12 @@ def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest
         note_capture(harvested, index, event.kind == kinds.E_PLACE_RETAKEN, event.detail)
     elif event.kind == kinds.E_HELP_BOUGHT or event.kind == kinds.E_CAVEAT_BOUGHT:
         row.bought, row.price = 1 if event.kind == kinds.E_HELP_BOUGHT else row.bought, row.price + event.value
+    elif event.kind == kinds.E_MANDATE_RENEWED:
+        row.renewals += 1
+    elif event.kind == kinds.E_MANDATE_NOT_RENEWED:
+        row.lapsed = 1
+    elif event.kind == kinds.E_GAVE_UP:
+        row.departures += 1
     elif event.kind == kinds.E_ESCALATED:
         row.reaction = kinds.DO_ESCALATE
     else:
@@ -185,6 +192,8 @@ def is_about_crisis(event: ChronicleRow) -> bool:
     if kind == kinds.E_PLACE_FELL or kind == kinds.E_PLACE_RETAKEN or kind == kinds.E_FRONT_CLOSED:
         return True
     if kind == kinds.E_HELP_BOUGHT or kind == kinds.E_CAVEAT_BOUGHT:
+        return True
+    if kind == kinds.E_MANDATE_RENEWED or kind == kinds.E_MANDATE_NOT_RENEWED or kind == kinds.E_GAVE_UP:
         return True
     if kind == kinds.E_ESCALATED:
         return event.organisation >= 0

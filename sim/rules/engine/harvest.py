@@ -33,7 +33,8 @@ RUN_ROW = _row(
 )  # fmt: skip
 VOTE_ROW = _row(("choice", "chosen_by", "reason", "stated"), ("probability", "own_motive"))
 CRISIS_ROW = _row(
-    ("serial", "opened", "event", "kind", "target", "aggressor", "risk", "first_asked", "reaction", "ended", "outcome", "bought"),
+    ("serial", "opened", "event", "kind", "target", "aggressor", "risk", "first_asked", "reaction", "ended", "outcome", "bought",
+     "renewals", "lapsed", "departures"),
     ("intensity", "peak", "chance", "belief", "dead", "advance", "price"),
 )
 """`outcome` is -1 for a crisis that is not fought, `advance` for one without a front, and `belief` for one whose attacker did

@@ -12,9 +12,11 @@ from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.crises.expeditions import is_scripted_expedition
 from sim.rules.world.crises.memory import remember_leaving
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.crises.stakes import stake_in_force
 from sim.rules.world.forces import withdraw_contingent
 from sim.rules.world.journeys import arrival_without_airhead, garrison, readiness_of
+from sim.rules.world.military.arrivals import troops_there
 from sim.rules.world.military.at_hand import might_of, stationed_in
 from sim.rules.world.pools import deployment_slot
 from sim.rules.world.row_types import CrisisRow, FormationRow, SettingRows, WorldRows
@@ -29,6 +31,13 @@ def is_here(contest, deployment):
     """Return True if a force is in transit to this crisis or in place."""
     moving = deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE
     return deployment.serial > 0 and deployment.crisis == contest.crisis and moving
+
+
+@rule
+def is_by_choice(world: WorldRows, theatre: int, force: int) -> bool:
+    """Return True for a force that a council or a patron has sent to a war with rounds."""
+    contest, deployment = world.theatres[theatre], world.deployments[force]
+    return has_rounds(contest) and is_here(contest, deployment) and not is_scripted_expedition(deployment)
 
 
 @rule
@@ -129,7 +138,10 @@ def arrive(world, setting, theatre, index, force, state):
     if world.theatres[theatre].is_front == 1 and formation.side != words.CHALLENGER:
         is_stationed = world.contingents[force, state].route == contingents.IN_COUNTRY
         formation.place = station_of(world, theatre, state)[0] if is_stationed else stand_of(world, theatre, words.HOLDER, 0)
-    formation.stood = formation.place
+    formation.stood, base = formation.place, world.formations[theatre, words.FIRST[3] - 1]
+    is_from_base = world.contingents[force, state].route == contingents.IN_COUNTRY and base.stationed == 1 and base.owner == state
+    if world.theatres[theatre].is_front == 1 and is_from_base:  # they go on from where the attack has drawn them
+        formation.place, formation.stood, formation.depth = base.place, base.stood, base.depth
     drill = world.organisations[deployment.organisation].interoperability if deployment.organisation >= 0 else 0.0
     host = world.theatre_sides[theatre, words.HOLDER].state
     formation.skill = skill_of(world, setting, state, host, readiness_of(world, force, state)) + p.skill_of_drill * drill
@@ -235,7 +247,8 @@ def call_stationed(world: WorldRows, setting: SettingRows, theatre: int, crisis:
         contingent = world.contingents[force, owner]
         if is_here(world.theatres[theatre], world.deployments[force]) and contingent.troops > 0.0:
             is_decided = not is_scripted_expedition(world.deployments[force]) and contingent.caveat != contingents.NO_COMBAT
-            taken = min(contingent.troops, garrison(world, crisis.target, owner)) if contingent.unit < 0 else 0.0
+            there = troops_there(contingent, world.now[0].day) if world.theatres[theatre].is_front == 1 else contingent.troops
+            taken = min(there, garrison(world, crisis.target, owner)) if contingent.unit < 0 else 0.0
             drawn_in = troops - taken if is_decided else min(drawn_in, troops - taken)
     formation.men = max(0.0, drawn_in - formation.lost)
 
@@ -320,10 +333,10 @@ def tolerated_losses(world: WorldRows, setting: SettingRows, theatre: int, force
 
 @rule
 def has_lost_patience(world: WorldRows, setting: SettingRows, theatre: int, index: int) -> bool:
-    """Return True if a contingent's losses exceed `tolerated_losses`."""
+    """Return True if a contingent's losses exceed `tolerated_losses`, unless its government decides that in rounds."""
     guest = world.formations[theatre, index]
     force = deployment_slot(world, guest.deployment) if guest.owner >= 0 and guest.men > 0.0 else -1
-    if force < 0:
+    if force < 0 or is_by_choice(world, theatre, force):
         return False
     return ratio(guest.lost, guest.lost + guest.men) > tolerated_losses(world, setting, theatre, force, guest.owner)
 

@@ -1,9 +1,12 @@
 """What a theatre takes from the rest of the world before a turn, and what stands in for that world during a forecast."""
 
+import numpy as np
+
 from sim.rules.compiler import entry, rule
 from sim.rules.fights.allied_forces import call_guests, call_stationed, has_lost_patience
 from sim.rules.fights.commitment import hear_answer
 from sim.rules.fights.entry_points import delayed, is_cut_off
+from sim.rules.fights.front.weariness import is_expected_to_give_up
 from sim.rules.fights.setup import clear_formation
 from sim.rules.fights.turn import days_ahead
 from sim.rules.vocab import kinds
@@ -32,7 +35,7 @@ def brief(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> 
 
 
 @rule
-def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> None:
+def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int, seed: int | np.uint64) -> None:
     """Before a turn of a forecast, do to the allied formations what the law and logistics do to their contingents in a run.
 
     They wait or divert while no airhead is open, and leave when their term or their government's patience ends. A council is
@@ -42,7 +45,10 @@ def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int) -> N
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.guest == 1 and guest.men > 0.0:
-            if guest.leaves <= today or has_lost_patience(world, setting, theatre, index):
+            is_tired = has_lost_patience(world, setting, theatre, index) or is_expected_to_give_up(
+                world, setting, theatre, index, seed
+            )
+            if guest.leaves <= today or is_tired:
                 clear_formation(guest)
             elif guest.arrives >= today and guest.opposes == 0 and is_cut_off(world, theatre):
                 delay = delayed(guest.arrives, guest.by_road, today, days_ahead(world.theatres[theatre])) - guest.arrives

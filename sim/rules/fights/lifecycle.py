@@ -8,6 +8,7 @@ from sim.rules.fights.consequences import apply_theatre_consequences
 from sim.rules.fights.entry_points import hold_back
 from sim.rules.fights.front.chronicle import log_advance, log_capture
 from sim.rules.fights.front.peace import imposed_end
+from sim.rules.fights.front.weariness import review_allies
 from sim.rules.fights.main_fight import count_main_fight, note_main_fight
 from sim.rules.fights.outcome import count_places
 from sim.rules.fights.positional_war import note_fallen_places
@@ -24,6 +25,7 @@ from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.appeals import is_losing_rising
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.forces import attach_to_next_crisis
 from sim.rules.world.pools import crisis_slot, end_crisis
 
@@ -83,6 +85,8 @@ def take_turn(world, setting, theatre, crisis):
     contest.until = record.until
     hold_back(world, setting, theatre, days_ahead(contest))
     brief(world, setting, theatre, crisis)
+    if has_rounds(contest) and contest.need > 0.0:
+        review_allies(world, setting, theatre, crisis)
     if contest.until < NEVER:
         review_recorded_end(world, setting, theatre, record, days_ahead(contest))
     was_paused = contest.standoff != words.RUNNING

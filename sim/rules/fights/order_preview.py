@@ -78,15 +78,14 @@ def copy_theatre(world, source, to):
 
 
 @rule
-def prepare_turn(world: World, setting: Setting, theatre: int, offers: int, joining: Seen, since: int, until: int) -> None:
-    """Bring the troops of the rows `since` to `until` of `joining`, repeat the standing offers, and move the allies."""
+def prepare_turn(world: World, theatre: int, offers: int, joining: Seen, since: int, until: int) -> None:
+    """Bring the troops of the rows `since` to `until` of `joining`, and repeat the standing offers."""
     for side in range(2):
         for day in range(since, min(until + 1, joining.shape[0])):
             if joining[day, side] > 0.0:
                 enlist(world, theatre, side, joining[day, side])
         if (offers >> side) & 1 == 1 and world.now[0].day >= world.theatres[theatre].next_turn:
             hold_fire(world, theatre, world.theatre_sides[theatre, side].state)
-    move_guests_alone(world, setting, theatre)
 
 
 @rule
@@ -187,7 +186,8 @@ def look_ahead(
         for column in range(RELIEVED, seen.shape[1]):
             seen[run, column] = float(NEVER) if column < DEEPEST else 0.0
         while contest.outcome == words.RUNNING and now.day - today < longest:
-            prepare_turn(world, setting, theatre, offers, joining, since=joined, until=now.day - today)
+            prepare_turn(world, theatre, offers, joining, since=joined, until=now.day - today)
+            move_guests_alone(world, setting, theatre, seed)
             joined = now.day - today + 1
             simulate_step(world, setting, theatre, seed)
             note_course(world, theatre, seen, run, days=float(now.day - today))

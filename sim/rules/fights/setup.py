@@ -415,7 +415,7 @@ def begin_theatre(world, contest, crisis):
     contest.quiet, contest.commands, contest.offer, contest.supplied = 0, 0, 0, 0
     contest.level, contest.fed, contest.mediation, contest.shield = crisis.intensity, 1.0, 0.0, 0.0
     contest.dead, contest.civilians, contest.own_dead = 0.0, 0.0, 0.0
-    contest.answered, contest.has_expedition, contest.held_fire = 0, 0, 0
+    contest.answered, contest.has_expedition, contest.held_fire, contest.round_on = 0, 0, 0, 0
     contest.is_front, contest.objective, contest.rally, contest.plan, contest.staff_plan = 0, -1, -1, words.NO_PLAN, words.NO_PLAN
     contest.next_step, contest.moved_on, contest.regained_on, contest.has_ceasefire, contest.deepest = 0, 0, 0, 0, 0.0
     contest.most_occupied = 0.0

@@ -5,7 +5,7 @@ from sim.rules.compiler.row_views import reals_at
 from sim.rules.judgement import interests, position, terms, war_terms
 from sim.rules.judgement.beneficiary import concerned, outlay, service
 from sim.rules.judgement.character import character_term
-from sim.rules.vocab import deeds, kinds
+from sim.rules.vocab import deals, deeds, kinds
 from sim.rules.vocab.arithmetic import logistic, ratio
 from sim.rules.world.aid_costs import part_of_bill
 from sim.rules.world.calendars import has_calendar
@@ -128,6 +128,7 @@ def weigh_fight(world: WorldRows, setting: SettingRows, motion: int, voter: int,
     organisation, instrument = proposal.organisation, proposal.instrument
     leading = world.organisations[organisation].leading
     vote.term_prospects, vote.term_entrapment = terms.idle(setting, crisis, leading, instrument, weight), 0.0
+    vote.term_weariness = war_terms.weariness(world, setting, voter, crisis) if proposal.business == deals.RENEWAL else 0.0
     if terms.is_troops(instrument):  # all know if nobody would command or carry them
         burden = 1.0 if voter == leading else weight  # which the leader would have to do for the lightest force too
         vote.term_prospects -= setting.parameters[0].contribute_unled * burden * leadership_lacking(world, organisation)
@@ -148,7 +149,7 @@ def weigh_without_crisis(world: WorldRows, setting: SettingRows, motion: int, vo
     """Clear the terms of a crisis. In a declaration, the state that the text names stands for the aggressor."""
     proposal, vote = world.proposals[motion], world.votes[motion, voter]
     vote.term_shared_threat, vote.term_ties_to_aggressor, vote.term_legality = 0.0, 0.0, 0.0
-    vote.term_credibility, vote.term_prospects, vote.term_entrapment = 0.0, 0.0, 0.0
+    vote.term_credibility, vote.term_prospects, vote.term_entrapment, vote.term_weariness = 0.0, 0.0, 0.0, 0.0
     if proposal.matter == kinds.DECLARATION:
         vote.term_shared_threat = terms.fear_of_named(world, setting, voter, proposal.subject, proposal.value)
         vote.term_ties_to_aggressor = terms.named_in_text(

@@ -8,10 +8,12 @@ Altfeld and Bueno de Mesquita (Choosing Sides in Wars, 1979), and the stake Huth
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.judgement.position import is_truce
 from sim.rules.judgement.terms import is_troops, is_war
+from sim.rules.vocab import deeds
 from sim.rules.vocab.arithmetic import clamp, log, ratio, share
 from sim.rules.world.crises.stakes import stake_in
 from sim.rules.world.military.at_hand import defenders_in, might_of, might_of_allies, stands_by
 from sim.rules.world.military.reach import invaders_in, relief_from_allies
+from sim.rules.world.pools import crisis_slot
 from sim.rules.world.queries import strength
 from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
 
@@ -54,6 +56,16 @@ def entrapment(world: WorldRows, setting: SettingRows, voter: int, crisis: Crisi
         return 0.0
     foe = strength(world, enemy)
     return -setting.parameters[0].vote_entrapment * weight * crisis.intensity * ratio(foe, foe + strength(world, voter))
+
+
+@rule
+def weariness(world: WorldRows, setting: SettingRows, voter: int, crisis: CrisisRow) -> float:
+    """Opposition to a new mandate in a war that has cost more and gained less than expected. One that has left is against."""
+    index = crisis_slot(world, crisis.serial) if crisis.theatre >= 0 else -1
+    if index < 0 or world.theatres[crisis.theatre].is_front == 0:
+        return 0.0
+    position = world.positions[index, voter]
+    return -setting.parameters[0].vote_weariness * max(position.weariness, 1.0 if position.deed == deeds.LEFT_EARLY else 0.0)
 
 
 @rule

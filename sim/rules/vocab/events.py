@@ -836,7 +836,7 @@ E_HALF_STRENGTH = event(
     "Half of the force of {organisation} is in {who}; days since the decision: {value:.0f}",
     is_quiet=True,
 )
-E_MANDATE_RENEWED = event(
+E_MANDATE_RENEWED = event(  # here and in the next, `detail` is the crisis
     "mandate renewed", "forces",
     "{organisation} renews the mandate of its force in {who}",
     Hook("mandate_renewed", "a council keeps its force in a fight for another term", "the host"),
@@ -960,6 +960,10 @@ E_CAVEAT_BOUGHT = event(  # `value` is the dependence that is added
 E_REFUSED_AGAIN = event(
     "refused again", "crises",
     "the second refusal by {organisation|its alliance} weakens the government of {who}",
+)
+E_GAVE_UP = event(  # `value` is its dead, or 0 if it leaves after a vote
+    "ally gave up", "forces",
+    "{who} is tired of the war in {whom}, and leaves it",
 )
 # fmt: on
 

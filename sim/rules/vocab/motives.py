@@ -112,4 +112,8 @@ T_CHARACTER = motive(
     "character", "crown", "its government's character", "its government is inclined to help", "its government goes its own way",
     carries_over=True,
 )
+T_WEARINESS = motive(
+    "weariness", "hourglass", "weariness of the war", "it is ready to fight on", "it is tired of the war",
+    carries_over=False,
+)
 # fmt: on

@@ -172,11 +172,11 @@ def open_crisis(
             record.outcome = 0
             record.needed = kinds.NO_INSTRUMENT
             record.refused_by, record.second_appeal, record.places_lost, record.price = 0, kinds.NO_SECOND_APPEAL, 0, 0.0
-            record.is_price_of_caveat = 0
+            record.is_price_of_caveat, record.force_at_a_price = 0, 0
             for state in range(world.states.shape[0]):
                 position = world.positions[crisis, state]
                 position.excluded_below, position.excluded_above, position.deed, position.entry = 0.0, 0.0, deeds.NO_DEED, 0.0
-                position.asked_alone, position.has_priced_caveat = 0, 0
+                position.asked_alone, position.has_priced_caveat, position.weariness = 0, 0, 0.0
             if kind == kinds.AGGRESSION and aggressor >= 0:
                 end_hospitality(world, target, aggressor)
                 end_hospitality(world, aggressor, target)

@@ -323,6 +323,7 @@ class CrisisRow:
     places_lost: int
     price: float
     is_price_of_caveat: int
+    force_at_a_price: int
 
 
 class ActorRow:
@@ -380,6 +381,7 @@ class TheatreRow:
     regained_on: int
     deepest: float
     most_occupied: float
+    round_on: int
     held_fire: int
     has_ceasefire: int
     has_expedition: int
@@ -566,6 +568,7 @@ class VoteRow:
     term_interest: float
     term_promises: float
     term_character: float
+    term_weariness: float
 
 
 class DecisionRow:
@@ -643,6 +646,7 @@ class PositionRow:
     deed: int
     entry: float
     asked_alone: int
+    weariness: float
     has_priced_caveat: int
 
 
@@ -774,6 +778,7 @@ class RulingVoteRow:
     term_interest: float
     term_promises: float
     term_character: float
+    term_weariness: float
 
 
 class ChronicleRow:
@@ -2273,6 +2278,11 @@ class ParameterRow:
     second_appeal_hope: float
     second_appeal_face: float
     second_refusal: float
+    war_round: float
+    war_hope: float
+    war_blood: float
+    war_word: float
+    vote_weariness: float
     reinforcement: float
     deterrence_charter_cases: float
     deterrence_plain_reading: float

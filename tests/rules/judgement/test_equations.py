@@ -90,6 +90,7 @@ def facts_of(fork, voter):
         "interest": vote["term_interest"] / (1 + p["vote_resolve"] * (voter == leader)),
         "promises": vote["term_promises"],
         "loyalty": history.LOYALTY[world.governments["character"][voter]],
+        "is_renewal": False, "tired": 0.0,
         "hardness": history.HARDNESS[world.governments["character"][voter]],
         "is_for_troops": motion["instrument"] in kinds.TROOPS,
     }

@@ -291,11 +291,20 @@ class CrisisWords:
             yield sentence_case(f"{self._patron()} sends more than its contingent {self._among(added)}.")
         if bought := course.get("help_bought"):
             yield sentence_case(f"{self._patron()} is paid for its own troops, in independence, {self._among(bought)}.")
+        yield from self._coalition()
         lesser = [one for one in self.help() if one.tone not in ("troops", "own_help", "nothing") and one.value >= OFTEN]
         if lesser:
             yield f"Help short of troops: {', '.join(map(str, lesser))}."
         if 2 * self.entry["outcomes"].get("running", 0) > self.total:
             yield "To see the end, give the scenario a later `span.to`."
+
+    def _coalition(self) -> Iterator[str]:
+        """Yield how long the war lasts and how its coalition holds, if a council decides again or an ally leaves."""
+        counts = self.course.get("coalition", {})
+        clauses = {"renewals": "the mandate is renewed", "mandate_lapsed": "a renewal fails", "departures": "an ally leaves"}
+        if found := [f"{text} {self._among(counts[name])}" for name, text in clauses.items() if counts.get(name)]:
+            length = f"the fighting usually lasts {self.course['length']:,} days; " * bool(self.course["length"])
+            yield sentence_case(f"{length}{', '.join(found)}.")
 
     def ends(self) -> Iterator[End]:
         """Yield how the fighting ends with troops and without, where either happens."""

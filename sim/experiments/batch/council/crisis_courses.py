@@ -27,7 +27,7 @@ BALLOTS = ("yes", "abstain", "no")
 CLASSES = tuple(HELP)
 FACTS = (
     "date", "ended", "aggressor", "appealed", "organisation", "sought", "troops_arrived", "own_help_arrived", "outcome", "dead",
-    "help_bought",
+    "help_bought", "renewals", "mandate_lapsed", "departures",
 )  # fmt: skip
 
 
@@ -44,6 +44,9 @@ class Course:
         answer = self._add_appeal(crisis, motions) if crisis["appealed"] else "no_appeal"
         self.counts["aggressors",][crisis["aggressor"]] += 1
         self.counts["bought",][crisis["help_bought"]] += 1
+        self.counts["coalition",].update(name for name in ("renewals", "mandate_lapsed", "departures") if crisis[name])
+        if crisis["outcome"] is not None and crisis["ended"] is not None:
+            self.counts["length",][(crisis["ended"] - crisis["date"]).days] += 1
         self._add_forces(crisis, [force for force in forces if force["arrived"] is not None])
         if answer == "granted" and help != "troops":
             self._add_absence(crisis, motions, forces)
@@ -138,6 +141,8 @@ class Course:
             "request": request[1],
             "appeals": appeals,
             "help_bought": self.counts["bought",][True],
+            "coalition": self.ranked("coalition"),
+            "length": self.median("length"),
             **{name: self.ranked(name, request) for name in ("measures", "answers", "bars", "blockers", "verdicts")},
             "opponents": {
                 state: {"count": count, "motive": next(iter(self.ranked("doubts", request, state)))}

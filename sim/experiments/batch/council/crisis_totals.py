@@ -100,8 +100,8 @@ def seed_parts(folder: Path) -> Iterator[pl.Expr]:
 
 
 def with_own_help(crises: pl.LazyFrame) -> pl.LazyFrame:
-    """Return a table of crises with the columns on own help. Before format 5 no patron came, and before 7 none asked a price."""
-    lacking = {"own_help_arrived", "help_bought"}.difference(crises.collect_schema())
+    """Return a table of crises with the columns on own help, which came with format 5, and those that came with format 7."""
+    lacking = {"own_help_arrived", "help_bought", "renewals", "mandate_lapsed", "departures"}.difference(crises.collect_schema())
     return crises.with_columns(**dict.fromkeys(sorted(lacking), pl.lit(False)))
 
 

@@ -12,10 +12,10 @@ from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
-from sim.gui.screens.play.narration import roll_call_of
 from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.drawing import EDGE, CouncilScene, Moment, draw_header
 from sim.gui.screens.scene.stage import Card, Stage
+from sim.gui.screens.watch.vote import roll_call_of
 from sim.narration.names import sentence_case
 
 if TYPE_CHECKING:

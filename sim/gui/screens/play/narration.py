@@ -15,7 +15,6 @@ from sim.game.view.calendar import Calendar
 from sim.game.view.situation import gauges_of
 from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
 from sim.game.watch.played import PlayedStory
-from sim.game.watch.story import Story
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
 from sim.gui.screens.play import news
@@ -24,25 +23,21 @@ from sim.gui.screens.play.appeal_news import AppealNews, with_memories
 from sim.gui.screens.play.fight_news import FightNews, cut_short
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
 from sim.gui.screens.play.prompts import Page, stage_of
-from sim.gui.screens.scene.roll_call import roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.beats import (
     APPEAL,
-    BETWEEN_STATES,
     BRIDGE,
     DEPLOYMENT,
     FIGHTING,
     OUTCOME,
     ROLL_CALL,
     Beat,
-    chamber_on,
-    shown_ruling,
 )
 from sim.gui.screens.watch.bridges import bridge_between
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.fighting import LostLand
+from sim.gui.screens.watch.vote import is_contested_renewal, roll_call_of
 from sim.narration.names import sentence_case
-from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds
 from sim.rules.vocab.cards import LEVELS
 
@@ -308,6 +303,7 @@ class Narration:
         own = {row["subject"] for seat in self._meters for row in tabled[tabled["who"] == story.names.state(seat)]}
         for vote in story.rulings[self._rulings :]:
             is_own = vote.ruling.crisis <= 0 and vote.ruling.serial in own
+            is_own = is_own or (is_contested_renewal(vote) and story.names.states[vote.ruling.target] in self.game.seats.people)
             if (is_own or vote.ruling.serial in self._motions) and has_stands(vote):
                 beat = self._with_reasons(roll_call_of(story, vote, palette), int(vote.ruling.target))
                 beats.append(self._with_answer(beat, answer, -1, int(vote.ruling.serial)))
@@ -387,15 +383,3 @@ def _with_shifts(beat: Beat, shifts: Sequence[Shift]) -> Beat:
 def answer_block(title: str) -> Block:
     """Return the reminder of the player's last answer."""
     return Block(translate("Your last answer"), title, "gold")
-
-
-def roll_call_of(story: Story, vote: Ruling, palette: str) -> Beat:
-    """Return the beat of any vote that has been held."""
-    row = vote.ruling
-    day, crisis, target, kind = int(row.day), int(row.crisis), int(row.target), int(row.crisis_kind)
-    chamber, enemy = chamber_on(story, day, int(row.organisation)), int(row.aggressor) if kind in BETWEEN_STATES else -1
-    spots = chamber.spots_of(crisis, target, enemy, kind) if crisis > 0 and target >= 0 else ()
-    view = chamber.map_of([spots[0].at], palette, target, enemy) if spots else chamber.alliance_map(palette)
-    ruling = shown_ruling(vote, chamber.names)
-    follows = Block(translate("What follows"), detail=sequel_words(chamber.names, ruling))
-    return Beat(ROLL_CALL, roll_call_stage(chamber, ruling, view, spots, follows), day, day, crisis=max(0, crisis))

@@ -91,6 +91,7 @@ def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
         if ruling.claim is not None or kinds.INSTRUMENTS.index(ruling.instrument) in kinds.TROOPS:
             title = translate("Troops for {state}" if ruling.passed else "No troops for {state}", state=state)
             title = translate("The charter allows troops") if ruling.passed and ruling.claim is not None else title
+            title = translate("The force stays" if ruling.passed else "The mandate lapses") if ruling.is_renewal else title
         elif ruling.verdict == "withdrawn":
             title = translate("The request is dropped")
         else:
@@ -101,12 +102,16 @@ def _card_after(chamber: Chamber, ruling: RulingView, asking: Card) -> Card:
 
 def question_of(chamber: Chamber, ruling: RulingView) -> str:
     """Return what a vote in a crisis asks; for any other vote, its motion."""
-    target, subject = chamber.names.state(ruling.target), ruling.claim or ruling.instrument
+    target, subject = chamber.names.state(ruling.target), "renewal" if ruling.is_renewal else ruling.claim or ruling.instrument
     return (question_words(chamber.names, subject, target) if target >= 0 and ruling.crisis else "") or title_of(ruling)
 
 
 def sequel_words(names: Names, ruling: RulingView) -> str:
     """Return what follows from a vote, in a sentence."""
+    if ruling.is_renewal and ruling.passed:
+        return translate("Those that said no take their troops home." if ruling.no else "The force serves another term.")
+    if ruling.is_renewal:
+        return translate("The joint force goes home. A patron may stay on its own.")
     if ruling.claim is not None and ruling.verdict != "none":
         if ruling.passed:
             return translate("The charter now allows troops, if the council agrees to send them.")
@@ -176,6 +181,8 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     is_on_article = ruling.sought == "collective_defence" and (ruling.claim is not None or ruling.instrument == ruling.sought)
     if ruling.verdict == "withdrawn":
         kicker = translate("Behind closed doors")
+    elif ruling.is_renewal:
+        kicker = translate("The mandate ends")
     elif is_on_article:
         kicker = translate("The vote on {article}", article=chamber.article)
     elif chamber.council == chamber.snapshot.focus:

@@ -14,7 +14,7 @@ from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.deployment import deployment_beat
 from sim.gui.screens.watch.fighting import front_beats
 from sim.gui.screens.watch.outcome import outcome_beat
-from sim.gui.screens.watch.vote import roll_call_beat
+from sim.gui.screens.watch.vote import renewal_beats, roll_call_beat
 
 
 class EpisodeBeats(CrisisScene):
@@ -23,7 +23,8 @@ class EpisodeBeats(CrisisScene):
     def __iter__(self) -> Iterator[Beat]:
         """Yield the beats that the crisis has. A front shows who is coming, so it needs no deployment."""
         appeal, vote = self.beat(APPEAL), self.beat(ROLL_CALL)
-        course = front_beats(self, appeal.last_day if appeal else 0, vote) or (vote, self.beat(DEPLOYMENT))
+        votes = [*filter(None, [vote]), *renewal_beats(self)]
+        course = front_beats(self, appeal.last_day if appeal else 0, votes) or (vote, self.beat(DEPLOYMENT))
         return filter(None, (appeal, *course, self.beat(OUTCOME)))
 
     def beat(self, name: str) -> Beat | None:

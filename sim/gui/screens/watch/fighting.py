@@ -113,19 +113,19 @@ def _with_furthest_advance(war: War, days: Sequence[FightDay]) -> War:
     return war._replace(advances=(Advance(deepest, "text", translate("The furthest advance")),))
 
 
-def front_beats(scene: CrisisScene, since: int, vote: Beat | None) -> list[Beat]:
-    """Return a war on a front from a day on for a spectator, with the roll call in its place; nothing for any other crisis."""
+def front_beats(scene: CrisisScene, since: int, votes: Sequence[Beat]) -> list[Beat]:
+    """Return a war on a front from a day on for a spectator, with its roll calls; nothing for any other crisis."""
     slot, mornings = theatre_of(scene.chamber.space, scene.episode.serial), mornings_of(scene.history, scene.episode)
     first, last = max(since, mornings.start), mornings.stop - 1
     if slot < 0 or not scene.chamber.space.world.theatres["is_front"][slot] or first >= last:
         return []
-    cuts = (first, vote.day, last) if vote and first < vote.day < last else (first, last)
+    cuts = (first, *sorted({vote.day for vote in votes if first < vote.day < last}), last)
     beats = [beat for days in pairwise(cuts) if (beat := fighting_beat(scene, *days))]
     if not (wars := [beat.stage.war for beat in beats if beat.stage.war]):
         return []
     war = _with_furthest_advance(wars[-1], [day for one in wars for day in one.days]) if wars[-1].is_closing else wars[-1]
     beats[-1] = beats[-1]._replace(stage=beats[-1].stage._replace(war=war), last_day=last - 1)  # its last morning shows that day
-    return sorted(filter(None, (vote, *beats)), key=lambda beat: beat.day)
+    return sorted((*votes, *beats), key=lambda beat: beat.day)
 
 
 class LostLand:

@@ -23,7 +23,7 @@ from sim.gui.screens.scene.drawing import (
 )
 from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.scene.war.race import draw_race
-from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL, Beat
+from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, RENEWAL, ROLL_CALL, Beat
 from sim.gui.screens.watch.comparisons import is_same_war, source_block, with_both_rules, with_fronts, with_same_war, with_samples
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
@@ -61,7 +61,7 @@ class Exits(Protocol):
 def seconds_of(beat: Beat) -> float:
     """Return how long a beat plays at normal speed."""
     stage, card = beat.stage, beat.stage.card
-    if beat.name == ROLL_CALL:
+    if beat.name in (ROLL_CALL, RENEWAL):
         return ballot_seconds(stage) * (len(stage.call_order) + 2) + SUSPENSE_SECONDS + VERDICT_SECONDS
     texts = [card.kicker, card.title, card.text, card.note, *(line for _, line in card.lines)]
     texts += [text for block in stage.tally for text in (block.heading, block.result, block.detail)]
@@ -265,7 +265,7 @@ class WatchScreen:
     def _seek(self, act: Act) -> None:
         """Go to the `wanted` beat, or to the first after it that the act has."""
         if self.wanted:
-            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, OUTCOME)
+            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, RENEWAL, OUTCOME)
             later = (index for index, beat in enumerate(act.beats) if order.index(beat.name) >= order.index(self.wanted))
             later = (index for index in later if act.beats[index].name != FIGHTING or not _is_before_vote(act, index))
             self.beat, self.wanted = next(later, len(act.beats) - 1), ""
@@ -304,7 +304,7 @@ class WatchScreen:
 
     def _draw_foot(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
         row = Box(EDGE, ui.screen.h - 14.0 - CONTROLS, ui.screen.w - 2 * EDGE, CONTROLS)
-        is_decided = beat.name in (DEPLOYMENT, FIGHTING, OUTCOME) or (
+        is_decided = beat.name in (DEPLOYMENT, FIGHTING, RENEWAL, OUTCOME) or (
             beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order)
         )
         line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)

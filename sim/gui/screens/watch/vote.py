@@ -4,14 +4,15 @@ from datetime import date
 
 from sim.game.briefs.wording import states_words
 from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
+from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.place_names import translated
 from sim.gui.screens.scene.chamber import Chamber
-from sim.gui.screens.scene.roll_call import choice_of, roll_call_stage
+from sim.gui.screens.scene.roll_call import choice_of, roll_call_stage, sequel_words
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch import results
-from sim.gui.screens.watch.beats import ROLL_CALL, Beat, chamber_on, shown_ruling
+from sim.gui.screens.watch.beats import BETWEEN_STATES, RENEWAL, ROLL_CALL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.narration.names import sentence_case
 from sim.narration.phrases import BECAUSE
@@ -20,7 +21,7 @@ from sim.narration.positions.reasons import DEEDS
 from sim.narration.refusals import BLOCKS, MANY, ground_of
 from sim.narration.rulings import VoteReason
 from sim.rules.engine.run import Ruling
-from sim.rules.vocab import kinds
+from sim.rules.vocab import deals, kinds
 from sim.scenario.models.name_index import Names
 
 OPEN_DAYS = 14
@@ -104,3 +105,28 @@ def _what_follows(scene: CrisisScene, is_adopted: bool) -> Block | None:
     if row is not None and ground_of(int(row.verdict), row.no > 0) in BLOCKS and row.yes > row.no:
         detail = translate("The vetoed motion had {yes} votes to {no}.", yes=int(row.yes), no=int(row.no))
     return Block(heading, sentence_case(help), detail=detail)
+
+
+def roll_call_of(story: Story, vote: Ruling, palette: str) -> Beat:
+    """Return the beat of any vote that has been held."""
+    row = vote.ruling
+    day, crisis, target, kind = int(row.day), int(row.crisis), int(row.target), int(row.crisis_kind)
+    chamber, enemy = chamber_on(story, day, int(row.organisation)), int(row.aggressor) if kind in BETWEEN_STATES else -1
+    spots = chamber.spots_of(crisis, target, enemy, kind) if crisis > 0 and target >= 0 else ()
+    view = chamber.map_of([spots[0].at], palette, target, enemy) if spots else chamber.alliance_map(palette)
+    ruling = shown_ruling(vote, chamber.names)
+    follows = Block(translate("What follows"), detail=sequel_words(chamber.names, ruling))
+    return Beat(ROLL_CALL, roll_call_stage(chamber, ruling, view, spots, follows), day, day, crisis=max(0, crisis))
+
+
+def is_contested_renewal(vote: Ruling) -> bool:
+    """Return whether a vote was on a new mandate, and failed or had opponents."""
+    return bool(
+        vote.ruling.business == deals.RENEWAL and has_stands(vote) and (vote.ruling.no or vote.ruling.verdict not in ADOPTED)
+    )
+
+
+def renewal_beats(scene: CrisisScene) -> list[Beat]:
+    """Return the roll calls of a crisis's contested renewals."""
+    votes = (one for one in scene.history.rulings if one.ruling.crisis == scene.episode.serial and is_contested_renewal(one))
+    return [roll_call_of(scene.history, one, scene.palette)._replace(name=RENEWAL) for one in votes]

@@ -3,7 +3,7 @@
 import numpy as np
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.fights.axes import is_on_line
+from sim.rules.fights.axes import fallen_places, is_on_line
 from sim.rules.fights.battle import win_ground
 from sim.rules.fights.commitment import weigh_commitment
 from sim.rules.fights.front.combat import fight_on_line, form_line, move_line
@@ -17,6 +17,7 @@ from sim.rules.fights.standoff import keeps_standing_off, pause_if_awaited, samp
 from sim.rules.fights.turn import days_of, weigh_refused_offer
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import share
+from sim.rules.world.crises.rounds import is_round
 from sim.rules.world.rng import L_COURSE, derive_key, partial_key
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import count_down_order
@@ -65,7 +66,7 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     """Simulate today on a front, which may set its outcome. `seed` is the run's seed, or that of a forecast rollout."""
     contest, today = world.theatres[theatre], world.now[0].day
     key, is_turn = partial_key(seed, L_COURSE, derive_key(contest.occasion, contest.turn, 0)), today >= contest.next_turn
-    contest.held_fire = 0 if is_turn else contest.held_fire
+    contest.held_fire, fallen = 0 if is_turn else contest.held_fire, fallen_places(world, theatre)
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
     if not keeps_standing_off(world, theatre):
@@ -87,4 +88,8 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
             count_down_order(world, theatre, world.formations[theatre, index])
     if is_turn:
         count_turn(world, theatre)
+    if is_round(contest, today):
+        contest.round_on = today + int(setting.parameters[0].war_round)
+    if fallen_places(world, theatre) != fallen:
+        contest.round_on = today + 1
     contest.next_step = today + 1

@@ -28,6 +28,11 @@ WAR_PARAMETERS: tuple[Parameter, ...] = (
     assumed("second_appeal_face", 1.5, 0.0, 4.0, "logit", "reluctance to uphold a claim that the member has vetoed before",
             "judgement: half of `ruling_commitment`, since the new facts give an excuse"),
     assumed("second_refusal", 0.06, 0.0, 0.5, "index", "legitimacy that a government loses when it is refused troops twice"),
+    assumed("war_round", 14.0, 7.0, 90.0, "days", "time between the rounds in which the parties to a war decide again"),
+    assumed("war_hope", 2.0, 1.0, 5.0, "factor", "how far each side in a war overrates its odds on the first day"),
+    assumed("war_blood", 3.0, 0.0, 20.0, "factor", "what the loss of all its troops adds to a state's price of a war"),
+    assumed("war_word", 0.6, 0.05, 2.0, "share", "share of its stake that an ally loses by leaving a war that is being won"),
+    assumed("vote_weariness", 4.0, 0.0, 12.0, "logit", "opposition to a new mandate, per unit of weariness of the war"),
     assumed("reinforcement", 1000.0, 100.0, 10000.0, "persons per day", "troops that a large army brings up against an incursion",
             "judgement: Russia gathered about 50,000 at Kursk in two months of 2024; model-labelled, from memory"),
 )  # fmt: skip

@@ -362,6 +362,7 @@ CRISES = Table(
         integer("places_lost", "0..5", "the most places that the target had lost when it appealed or its allies reconsidered"),
         real("price", "index", UNIT, "the dependence that a patron last asked for its own troops"),
         flag("is_price_of_caveat", "whether that was instead an ally's price for lifting its caveat"),
+        integer("force_at_a_price", "0..", "the serial of a patron's force that stays only if that price is paid; 0 for none"),
     ),
 )
 
@@ -478,6 +479,7 @@ POSITIONS = Table(
         integer("deed", "0..6", "its answer to what the target asked for (`deeds.DEEDS`)"),
         real("entry", "index", "", "what the target has entered in its ledger for that answer"),
         integer("asked_alone", "0..3", "where it stands on troops of its own (`contingents.PATRON_STAGES`)"),
+        real("weariness", "logit", "", "how much worse the war has become for it as an ally (`fights.front.weariness`)"),
         flag("has_priced_caveat", "whether it has offered to lift its caveat at a price"),
     ),
 )

@@ -63,6 +63,7 @@ THEATRES = Table(
         integer("regained_on", "0..", "on a front, the last day on which the holder regained ground"),
         real("deepest", "km", "0..", "on a front, the challenger's furthest advance from the border"),
         real("most_occupied", "share", UNIT, "on a front, the largest share of the stake that the challenger has held"),
+        integer("round_on", "0..", "on a front, the day of its parties' next round of decisions; 0 before the first"),
         integer("held_fire", "0..3", "on a front, the last turn's `offer`: those sides make no attacks before the next"),
         flag("has_ceasefire", "on a front, whether the attacker has stood down, and so offers a ceasefire"),
         flag("has_expedition", "whether a third state has sent troops on its own"),

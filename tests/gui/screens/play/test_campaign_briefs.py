@@ -12,8 +12,8 @@ from sim.game.turns.votes import is_grave
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
-from sim.gui.screens.play.narration import roll_call_of
 from sim.gui.screens.play.prompts import bargains_with, prompt_of
+from sim.gui.screens.watch.vote import roll_call_of
 from sim.narration.names import describe_clause
 from sim.rules.vocab import kinds, law
 from sim.rules.world.law import NUMBER

@@ -62,6 +62,8 @@ def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
         yield Milestone(
             day.lands, translate("{force} arrives", force=war.relief), icon, tone_of(war, int(day.theatre["against"]))
         )
+    if day.renewal < NEVER:
+        yield Milestone(day.renewal, translate("Renewal vote"), "vote", "gold")
     yield from (one for one in war.milestones if one.is_expected or one.day < day.day)
 
 

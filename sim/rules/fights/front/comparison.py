@@ -1,0 +1,101 @@
+"""The prospects and the price that the parties to a war on a front compare in each round.
+
+Both sides begin too hopeful, and only fighting corrects them (Slantchev, The Principle of Convergence in Wartime Negotiations,
+2003). Every number is an assumption.
+"""
+
+from sim.rules.compiler import rarely_called, rule
+from sim.rules.fights.axes import fallen_places, main_line, worth_occupied
+from sim.rules.fights.battle import troops_by
+from sim.rules.fights.entry_points import is_stranded
+from sim.rules.fights.front.combat import cover_against, share_at_front
+from sim.rules.fights.standoff import has_enough
+from sim.rules.vocab import contingents
+from sim.rules.vocab import theatre as words
+from sim.rules.vocab.arithmetic import exp, log, ratio, share
+from sim.rules.vocab.calendar import DAYS_IN_YEAR, WEEK
+from sim.rules.world.row_types import SettingRows, WorldRows
+
+HORIZON = 90
+"""The days ahead for which a party counts troops."""
+FIRST_TOWN = 0.4
+"""The share of the stake that goes with the first town."""
+WARINESS = 0.25
+"""The reserves that a side expects of its enemy, relative to the troops that it sees."""
+LESSON = 0.15
+"""The losses of both armies that halve a side's error about its odds. So does a year of war."""
+
+
+@rule
+def share_won(world: WorldRows, theatre: int, side: int) -> float:
+    """Return what a side would have if the war stopped today, from 0 to 1."""
+    contest, first = world.theatres[theatre], FIRST_TOWN if fallen_places(world, theatre) != 0 else 0.0
+    won = first + (1.0 - FIRST_TOWN) * worth_occupied(world, theatre)
+    if has_enough(contest) or world.theatre_places[theatre, contest.objective].has_fallen == 1:
+        won = 1.0
+    return won if side == words.CHALLENGER else 1.0 - won
+
+
+@rule
+def soldier_of(world: WorldRows, setting: SettingRows, theatre: int, side: int) -> float:
+    """Return the power of one of a side's own soldiers on the main line, once its will is halfway back to its cause."""
+    record = world.theatre_sides[theatre, side]
+    power = ratio(record.power, record.men) * share(setting.parameters[0].broken_power + 0.5 * (record.will + record.cause))
+    return power * share_at_front(world, theatre, main_line(world, theatre)) if side == words.CHALLENGER else power
+
+
+@rule
+def power_ahead(world: WorldRows, setting: SettingRows, theatre: int, side: int, is_own: bool, days: int) -> float:
+    """Return a side's power in so many days, as it knows it or as its enemy guesses it. Allies' troops are announced."""
+    record, today = world.theatre_sides[theatre, side], world.now[0].day
+    coming = min(record.reserve, record.flow * record.start * days / WEEK)
+    coming += min(record.distant, setting.parameters[0].reinforcement * days)
+    power = (record.men + (coming if is_own else min(coming, WARINESS * record.men))) * soldier_of(world, setting, theatre, side)
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        is_for_it = guest.guest == 1 and guest.men > 0.0 and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER)
+        if is_for_it and guest.caveat != contingents.NO_COMBAT and guest.promised <= today:
+            power += 0.0 if is_stranded(world, theatre, guest) else guest.skill * troops_by(guest, today + days)
+    return power
+
+
+@rule
+def chance_of_breakthrough(world: WorldRows, setting: SettingRows, theatre: int, side: int, own: float, enemy: float) -> float:
+    """Return the chance that a side takes all that it lacks. It is a half at even odds, after the cover of the main line."""
+    odds = own / (1.0 + cover_against(setting, world.theatre_places[theatre, main_line(world, theatre)], side) * enemy)
+    return odds * odds * odds / (1.0 + odds * odds * odds)
+
+
+@rule
+def hope_of(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return the factor by which each side overrates its odds."""
+    holder, invader = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
+    bled = ratio(holder.lost + invader.lost, holder.lost + invader.lost + holder.men + invader.men)
+    lessons = bled / LESSON + float(world.now[0].day - world.theatres[theatre].opened) / DAYS_IN_YEAR
+    return exp(log(setting.parameters[0].war_hope) * exp(-log(2.0) * lessons))
+
+
+@rarely_called
+@rule
+def prospects_of(world: WorldRows, setting: SettingRows, theatre: int, side: int, added: float) -> float:
+    """Return the share of the stake that a side expects to gain by fighting on with so much more power. It may be negative.
+
+    For a gain, today's odds count if they are better, since the side may win before its enemy's troops come.
+    """
+    hope, won = hope_of(world, setting, theatre), share_won(world, theatre, side)
+    own = hope * max(0.0, power_ahead(world, setting, theatre, side, True, HORIZON) + added)
+    enemy = power_ahead(world, setting, theatre, 1 - side, False, HORIZON)
+    own_today = hope * max(0.0, power_ahead(world, setting, theatre, side, True, 0) + min(0.0, added))
+    enemy_today = power_ahead(world, setting, theatre, 1 - side, False, 0)
+    gain = max(
+        chance_of_breakthrough(world, setting, theatre, side, own=own_today, enemy=enemy_today),
+        chance_of_breakthrough(world, setting, theatre, side, own=own, enemy=enemy),
+    )
+    return gain * (1.0 - won) - chance_of_breakthrough(world, setting, theatre, 1 - side, own=enemy, enemy=own) * won
+
+
+@rule
+def price_of_soldier(world: WorldRows, setting: SettingRows, theatre: int, state: int, bled: float) -> float:
+    """Return what a soldier at war costs a state that has lost the share `bled` of those it sent, relative to the first day."""
+    years = float(world.now[0].day - world.theatres[theatre].opened) / DAYS_IN_YEAR
+    return 1.0 + years + setting.parameters[0].war_blood * bled * (0.5 + world.states[state].democracy)
