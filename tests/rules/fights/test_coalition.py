@@ -95,7 +95,7 @@ def test_a_batch_reports_renewals_departures_and_the_length_of_the_war(long_war,
     war, votes = (pl.read_parquet(tmp_path / f"{name}.parquet").filter(event="war") for name in ("crises", "decisions"))
     adopted = votes.filter(pl.col("verdict").cast(str).str.starts_with("adopted"), business="renewal")
     assert war["renewals"].sum() == len(adopted) > 20 and war["departures"].sum() > 0
-    assert "usually lasts" in screen and "the mandate is renewed in" in screen and "an ally leaves in" in screen
+    assert "usually lasts" in screen and "The mandate is renewed in" in screen and "goes home early in" in screen
 
 
 def test_a_played_ally_votes_on_the_renewal_and_is_told_what_becomes_of_its_troops(long_war):

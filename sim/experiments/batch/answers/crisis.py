@@ -301,10 +301,13 @@ class CrisisWords:
     def _coalition(self) -> Iterator[str]:
         """Yield how long the war lasts and how its coalition holds, if a council decides again or an ally leaves."""
         counts = self.course.get("coalition", {})
-        clauses = {"renewals": "the mandate is renewed", "mandate_lapsed": "a renewal fails", "departures": "an ally leaves"}
-        if found := [f"{text} {self._among(counts[name])}" for name, text in clauses.items() if counts.get(name)]:
-            length = f"the fighting usually lasts {self.course['length']:,} days; " * bool(self.course["length"])
-            yield sentence_case(f"{length}{', '.join(found)}.")
+        if counts and self.course["length"]:
+            yield f"The fighting usually lasts {self.course['length']:,} days."
+        verbs = {"renewals": "is renewed", "mandate_lapsed": "lapses"}
+        if votes := [f"{verb} {self._among(counts[name])}" for name, verb in verbs.items() if name in counts]:
+            yield f"The mandate {', and '.join(votes)}."
+        if "departures" in counts:
+            yield f"An ally goes home early {self._among(counts['departures'])}."
 
     def ends(self) -> Iterator[End]:
         """Yield how the fighting ends with troops and without, where either happens."""
