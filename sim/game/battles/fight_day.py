@@ -25,6 +25,8 @@ from sim.rules.world.troops import side_helped
 Answer = Literal["unasked", "open", "refused", "granted"]
 FORTIFIED = 0.25
 """The entrenchment from which a town is shown as fortified."""
+TIRED = 0.5
+"""The weariness from which an ally is shown as tired of the war."""
 
 
 class Force(NamedTuple):
@@ -64,6 +66,7 @@ class Help(NamedTuple):
     complete: int
     route: int
     caveat: int
+    is_tired: bool = False
 
 
 class FightDay(NamedTuple):
@@ -219,6 +222,7 @@ def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
     forces, today = world.deployments, int(world.now["day"][0])
     is_for = (forces["organisation"] >= 0) | (forces["side"] == call(side_helped, world.theatres[slot]))
     is_sent = (forces["serial"] > 0) & (forces["crisis"] == serial) & is_for
+    weariness = world.positions["weariness"][world.crises["serial"] == serial]
     for state in np.flatnonzero(world.contingents["answer"][is_sent].any(axis=0)).tolist():
         if state in world.theatre_sides["state"][slot]:
             continue
@@ -229,7 +233,8 @@ def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
             first, troops = moving[0], sum(float(row["troops"]) for row in moving)
             there, last = sum(float(call(troops_there, row, today)) for row in moving), max(row["complete"] for row in moving)
             arrives, route, caveat = (int(first[field]) for field in ("arrives", "route", "caveat"))
-            yield Help(state, ANSWER_YES, troops, there, arrives, int(last), route, caveat)
+            is_tired = bool((weariness[:, state] >= TIRED).any())
+            yield Help(state, ANSWER_YES, troops, there, arrives, int(last), route, caveat, is_tired)
         else:
             is_waiting = any(row["arrives"] > today or row["route"] == contingents.NO_ROUTE for row in rows)
             has_sent = ANSWER_YES in world.contingents["answer"][is_sent, state]

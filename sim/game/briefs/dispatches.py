@@ -95,6 +95,10 @@ def _of_allies(before: FightDay, after: FightDay, states: Sequence[str], languag
         yield Dispatch(translate("Allied troops arrive", language), senders, side, True, day, is_arrival=True)
     if before.renewal < after.day and before.renewal < after.renewal < NEVER:
         yield Dispatch(translate("The mandate is renewed", language), "", side, True, before.renewal)
+    was_tired = {one.state for one in before.help if one.is_tired}
+    for one in (one for one in after.help if one.is_tired and one.there >= 1.0 and one.state not in was_tired):
+        title = translate("Tired of the war: {state}", language, state=states[one.state])
+        yield Dispatch(title, translate("It may go home, or oppose a new mandate.", language), 1 - side)
     staying = {one.state for one in after.help if one.troops >= 1.0}
     if gone := [states[one.state] for one in before.help if one.there >= 1.0 and one.state not in staying]:
         yield Dispatch(translate("Allies go home", language), list_names(gone, language), 1 - side, True)

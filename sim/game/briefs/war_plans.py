@@ -14,6 +14,7 @@ from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.fights import Fights
 from sim.narration.names import sentence_case
 from sim.rules.compiler import call
+from sim.rules.fights.main_fight import cost_of_dead
 from sim.rules.fights.turn import REFUSED_OFFER
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
@@ -331,7 +332,12 @@ class PlanWords:
         war, battle = self.war, self.war.battle
         counted = tuple(one for one in plan.orders if one.kind == "command" and words.COMMANDS.index(one.option) < words.LEAD)
         points = war.price(plan)._asdict() | {"influence": battle.price(counted)}
-        is_gauged = bool(call(has_gauges, battle.space.world, battle.place))
+        world = battle.space.world
+        is_gauged = bool(call(has_gauges, world, battle.place))
+        if plan.kind == "stay" and world.main_fight["has_gauges"].any() and battle.serial in world.main_fight["crisis"]:
+            dead = float(world.setbacks["fight_soldiers_lost"][battle.place])
+            today, later = (call(cost_of_dead, world, battle.setting, dead + more) for more in (0.0, war.outlook(plan).dead))
+            points["office"] += later - today
         prices = [
             price_words({id: n for id, n in points.items() if not (is_gauged and id in ("morale", "readiness"))}, self.language)
         ]

@@ -165,6 +165,7 @@ def payment_obstacle(
         can_deliver = world.states[buyer].active_military > world.states[seller].active_military
     elif term == deals.SHORTER_MANDATE:
         can_deliver = motion >= 0 and world.proposals[motion].proposer == buyer
+        can_deliver = can_deliver and world.proposals[motion].business != deals.RENEWAL
     elif deals.SUPPORT <= term <= deals.TROOPS:
         can_deliver = is_member(world, organisation, buyer) and not (term == deals.TROOPS and keeps_troops_home(world, buyer))
     if not can_deliver:

@@ -9,7 +9,7 @@ from sim.rules.judgement.headcount import chance_of_adoption, is_hopeless, wants
 from sim.rules.judgement.membership import consider_membership, move_rng_key
 from sim.rules.judgement.position import is_contested
 from sim.rules.judgement.vote import leader_leaning, weigh
-from sim.rules.vocab import kinds
+from sim.rules.vocab import deals, kinds
 from sim.rules.vocab.arithmetic import hazard_probability, logistic
 from sim.rules.vocab.calendar import week_of
 from sim.rules.world.calendars import is_chapter, needs_visit, use_visit, visits_left
@@ -195,7 +195,8 @@ def work_on_motion(world, setting, motion, sponsor):
         return
     if proposal.matter == kinds.DECLARATION:
         return  # no influence is spent on declarations
-    if chance_to_pass(world, setting, motion, worth) < p.amend_doubt and proposal.burden == 1.0:
+    may_cut = proposal.burden == 1.0 and proposal.business != deals.RENEWAL
+    if may_cut and chance_to_pass(world, setting, motion, worth) < p.amend_doubt:
         act(world, sponsor, kind=kinds.AMEND, subject=proposal.serial, organisation=proposal.organisation, value=p.amend_burden)
     affordable = world.states[sponsor].influence >= p.lobby_cost + p.lobby_reserve
     if affordable and doubt >= p.lobby_doubt_low:

@@ -145,3 +145,20 @@ def test_a_patron_stays_after_a_veto_only_if_its_price_is_paid(long_war, reply):
             assert is_there.any() == (reply == "yes")
             seen += 1
     assert seen >= 2
+
+
+def test_an_ally_is_reported_as_tired_before_it_goes_home(long_war):
+    file = long_war()
+    history = next(one for one in (History(Setup(file, seed)) for seed in range(1, 40)) if kinds.E_GAVE_UP in one.events["kind"])
+    act = next(act for act, one in enumerate(history.episodes) if one.serial in history.added)
+    news = [one for beat in beats_of(history, act, "standard") if beat.stage.war for one in beat.stage.war.dispatches]
+    left = next(one for one in news if one.title == "Allies go home")
+    assert any(one.title == f"Tired of the war: {left.detail}" and one.day < left.day for one in news)
+
+
+def test_a_renewal_cannot_be_bought_with_a_cut_that_would_remove_no_troops(long_war):
+    table = Table.start(long_war(), "TJK", "added-crisis", 1, ("decision", "vote"))
+    while (brief := table.question.briefs[0]).kicker != "The mandate ends":
+        table.play(next(iter(brief.captions)))
+    ids = [move.id for move in table.question.moves]
+    assert any(id.startswith("offer:") for id in ids) and not any("shorter" in id or "cut" in id for id in ids)

@@ -150,11 +150,12 @@ def test_a_forecast_with_the_runs_seed_foresees_who_stays():
             one.space.world.pairs["affinity"][others, war.target] = -1.0
             one.space.world.pairs["affinity"][others, war.attacker] = 1.0
             one.space.world.seats["grievance"][:, others] = 1.0
+            own_table(one, "parameters")["patron_price"] = 0.0  # the host's reply would depend on the days in between
         renew_ahead(ahead.space.world, ahead.setting, ahead.space.world.crises["serial"].tolist().index(serial))
-        if len(rows(events := live(run, 6), kinds.E_TROOPS_STAY, subject=serial)):
-            foreseen, is_unpaid = guests(ahead, serial), len(rows(events, kinds.E_PRICE_REFUSED, subject=serial)) > 0
-            assert {*foreseen["owner"][foreseen["leaves"] == NEVER]} == (set() if is_unpaid else {leader_of(run)}), war
-            stayed += not is_unpaid
+        if len(rows(live(run, 6), kinds.E_TROOPS_STAY, subject=serial)):
+            foreseen = guests(ahead, serial)
+            assert {*foreseen["owner"][foreseen["leaves"] == NEVER]} == {leader_of(run)}, war
+            stayed += 1
     assert stayed >= 3
 
 

@@ -83,10 +83,10 @@ def prospects_of(world: WorldRows, setting: SettingRows, theatre: int, side: int
     For a gain, today's odds count if they are better, since the side may win before its enemy's troops come.
     """
     hope, won = hope_of(world, setting, theatre), share_won(world, theatre, side)
-    own = hope * max(0.0, power_ahead(world, setting, theatre, side, True, HORIZON) + added)
-    enemy = power_ahead(world, setting, theatre, 1 - side, False, HORIZON)
-    own_today = hope * max(0.0, power_ahead(world, setting, theatre, side, True, 0) + min(0.0, added))
-    enemy_today = power_ahead(world, setting, theatre, 1 - side, False, 0)
+    own = hope * max(0.0, power_ahead(world, setting, theatre, side, is_own=True, days=HORIZON) + added)
+    enemy = power_ahead(world, setting, theatre, 1 - side, is_own=False, days=HORIZON)
+    own_today = hope * max(0.0, power_ahead(world, setting, theatre, side, is_own=True, days=0) + min(0.0, added))
+    enemy_today = power_ahead(world, setting, theatre, 1 - side, is_own=False, days=0)
     gain = max(
         chance_of_breakthrough(world, setting, theatre, side, own=own_today, enemy=enemy_today),
         chance_of_breakthrough(world, setting, theatre, side, own=own, enemy=enemy),

@@ -43,7 +43,7 @@ def test_answers_differ_and_a_race_is_for_a_town_that_may_fall_before_help_comes
 
 
 def test_the_staff_asks_once_and_a_government_with_its_portrait_asks_the_rest(invasion):  # noqa: F811
-    table, asked = Table.start(invasion, "TJK", ADDED_CRISIS, 2, WINDOW_KINDS), {}
+    table, asked = Table.start(invasion, "TJK", ADDED_CRISIS, 16, WINDOW_KINDS), {}
     while not table.question.move("asked-appeal:defence"):
         table.play("pass")
     table.play("asked-appeal:defence")
@@ -60,5 +60,5 @@ def test_ministers_give_an_answer_that_is_best_on_every_count_and_say_so(invasio
     table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
     assert not any(war.is_of_staff for war in wars(table))
     (title, reason), *_ = table.schedule.wars.taken.values()
-    assert title.startswith("Fall back on") and reason.startswith("Your ministers decide")
-    assert next(one["option"] for one in table.game.past_orders if one["kind"] == "command") == "fall_back"
+    assert title.startswith("Shift troops to") and reason.startswith("Your ministers decide")
+    assert next(one["option"] for one in table.game.past_orders if one["kind"] == "command") == "fight_forward"

@@ -47,7 +47,7 @@ def window(invasion, monkeypatch):
     skip_background_work(monkeypatch)
     stages = []
 
-    def open_window(seat="TJK", seed=2, **settings):
+    def open_window(seat="TJK", seed=16, **settings):
         stage, screen = seated(Game.start(invasion, seed, {seat: "person"}, bookmark=ADDED_CRISIS), **settings)
         stages.append(stage)
         return stage, screen
@@ -242,7 +242,7 @@ def test_the_days_pass_by_themselves_between_two_questions(window):
 
 
 def test_the_general_staff_fights_as_if_nobody_had_been_asked(invasion):
-    asked, plain = (Table.start(invasion, "TJK", ADDED_CRISIS, 2, ask) for ask in (WINDOW_KINDS, WINDOW_KINDS[:-1]))
+    asked, plain = (Table.start(invasion, "TJK", ADDED_CRISIS, 16, ask) for ask in (WINDOW_KINDS, WINDOW_KINDS[:-1]))
     assert to_plan(asked) is not None
     asked.play(PASS)
     assert to_plan(asked) is to_plan(plain) is None and asked.game.space.digest() == plain.game.space.digest()

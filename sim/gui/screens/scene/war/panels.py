@@ -72,6 +72,8 @@ def help_words(war: War, day: FightDay, help: Help) -> tuple[str, str]:
     elif rounded(help.there) < rounded(help.troops):
         is_counted = deployed >= 1.0 and not help.caveat
         text = translate("{n} deployed so far", n=format_number(rounded(deployed))) if is_counted else translate("Arriving")
+    elif help.is_tired and day.outcome == words.RUNNING:
+        return translate("Tired of the war"), "danger"
     elif following >= 0.02 * help.troops:
         return translate("{n} still marching up", n=format_number(rounded(following))), "good"
     elif day.is_front and help.caveat == GUARD_ONLY:
