@@ -65,10 +65,12 @@ def test_neither_a_veto_nor_silence_removes_a_willing_patron():
             weighed = rows(events, kinds.E_OWN_HELP_WEIGHED, subject=serial)
             if has_come and len(weighed) and weighed["value"][0] > 0.9:
                 sent = rows(events, kinds.E_TROOPS_SENT, who=leader, organisation=focus_of(run))
+                # A willing patron may ask a price, which its ally may refuse.
                 assert len(sent) == 1 or len(rows(events, kinds.E_PRICE_ASKED, who=leader)), war
                 came += len(sent)
             is_over = len(rows(events, kinds.E_CRISIS_ENDED, subject=serial)) > 0
             assert not has_come or is_over or len(weighed) or len(rows(events, kinds.E_MOBILISED, who=war.target)), war
+            assert len(weighed) <= 1 + len(rows(events, kinds.E_PLACE_FELL, subject=serial)), war  # a lost place asks it again
     assert came > CASES / 3
 
 

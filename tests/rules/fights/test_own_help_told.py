@@ -127,7 +127,7 @@ def test_the_window_lets_a_patron_choose_the_size_and_caveat_of_its_own_help(una
     table = Table.start(unasked, "RUS", "added-crisis", ask=("decision", "plan"))
     assert [*table.question.briefs[0].captions] == ["send:all", "send:guard_only", "send:at_a_price", "own_help:no"]
     relief = Relief(table.game, table.schedule.decision_of(table.question.turn))
-    for offer in relief.offers(may_refuse=False)[:2]:
+    for offer in relief.offers(may_refuse=False)[:2]:  # the third waits for the host's reply to its price
         (other := table.clone()).play(offer.id)
         other.schedule.pass_time(other.game.day + 1)
         world, stated = other.game.space.world, offer.contingent
