@@ -233,7 +233,7 @@ def _help(world: World, slot: int, serial: int) -> Iterator[Help]:
             first, troops = moving[0], sum(float(row["troops"]) for row in moving)
             there, last = sum(float(call(troops_there, row, today)) for row in moving), max(row["complete"] for row in moving)
             arrives, route, caveat = (int(first[field]) for field in ("arrives", "route", "caveat"))
-            is_tired = bool((weariness[:, state] >= TIRED).any())
+            is_tired = bool((weariness[:, state] >= TIRED).any() and not world.states["played"][state])
             yield Help(state, ANSWER_YES, troops, there, arrives, int(last), route, caveat, is_tired)
         else:
             is_waiting = any(row["arrives"] > today or row["route"] == contingents.NO_ROUTE for row in rows)
