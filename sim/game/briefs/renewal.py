@@ -18,7 +18,8 @@ def as_renewal(council: Council, motion: MotionReading, brief: Brief) -> Brief:
         captions["vote:yes"] = captions["vote:yes"]._replace(title=translate("Renew the mandate", language))
     for id in ("vote:yes", "vote:abstain", "vote:no") if own >= 1.0 else ():
         fate = translate("Your troops go home" if id == "vote:no" else "If so, your troops stay", language)
-        captions[id] = captions[id]._replace(effects=(captions[id].effects[0], Effect(fate), *captions[id].effects[1:]))
+        memory = [Effect(translate("Your ally will not forget it", language), "bad")] * (id == "vote:no")
+        captions[id] = captions[id]._replace(effects=(captions[id].effects[0], Effect(fate), *captions[id].effects[1:], *memory))
     return brief._replace(
         kicker=translate("The mandate ends", language), captions=captions,
         title=wording.question_words(names, "renewal", names.state(motion.target)),

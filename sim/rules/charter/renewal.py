@@ -90,13 +90,14 @@ def ask_patron_to_stay(world: WorldRows, setting: SettingRows, motion: int, forc
 
 
 @rule
-def release_opponents(world: WorldRows, motion: int, force: int) -> None:
-    """Let the members that were outvoted on a renewal take their contingents home."""
+def release_opponents(world: WorldRows, motion: int, force: int, is_adopted: bool) -> None:
+    """Count a no to a renewal as leaving early, and let the members that were outvoted take their contingents home."""
     proposal = world.proposals[motion]
     for state in range(world.states.shape[0]):
         if world.votes[motion, state].choice == kinds.NO and world.contingents[force, state].troops > 0.0:
-            log_event(world, kinds.E_GAVE_UP, who=state, whom=proposal.target, subject=proposal.crisis)
-            withdraw_contingent(world, force, state, contingents.AS_ORDERED)
+            if is_adopted:
+                log_event(world, kinds.E_GAVE_UP, who=state, whom=proposal.target, subject=proposal.crisis)
+                withdraw_contingent(world, force, state, contingents.AS_ORDERED)
             remember_leaving(world, force, state)
 
 
@@ -114,9 +115,9 @@ def settle_renewal(world: WorldRows, setting: SettingRows, motion: int, is_adopt
             world, kinds.E_MANDATE_RENEWED if is_adopted else kinds.E_MANDATE_NOT_RENEWED, who=deployment.host,
             organisation=proposal.organisation, subject=proposal.serial, detail=proposal.crisis, value=float(days),
         )  # fmt: skip
+    release_opponents(world, motion, force, is_adopted)
     if is_adopted:
         extend_mandate(world, deployment, days)
-        release_opponents(world, motion, force)
     elif not ask_patron_to_stay(world, setting, motion, force):
         deployment.leaves = today
         order_home(world, force)

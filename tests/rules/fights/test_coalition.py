@@ -104,9 +104,11 @@ def test_a_played_ally_votes_on_the_renewal_and_is_told_what_becomes_of_its_troo
         table.play(next(iter(brief.captions)))
     assert brief.title == "Do the allies stay in Tajikistan?"
     assert "Your troops go home" in [effect.text for effect in brief.captions["vote:no"].effects]
+    trust = {goal.name: goal.value for goal in table.game.goals("RUS")}["trust"]
     table.play("vote:no")
     table.schedule.pass_time(table.game.day + 3)
     assert any(event.kind == "mandate not renewed" for event in table.game.events)
+    assert {goal.name: goal.value for goal in table.game.goals("RUS")}["trust"] < trust - 0.05  # a veto is no free way home
 
 
 def test_a_spectator_sees_the_roll_call_of_a_contested_renewal_within_the_war(long_war):
@@ -115,6 +117,10 @@ def test_a_spectator_sees_the_roll_call_of_a_contested_renewal_within_the_war(lo
         one for one in (History(Setup(file, seed)) for seed in range(1, 20)) if kinds.E_MANDATE_NOT_RENEWED in one.events["kind"]
     )
     act = next(act for act, one in enumerate(history.episodes) if one.serial in history.added)
+    terms = {is_renewal: [0.0] for is_renewal in (True, False)}
+    for vote in history.rulings:
+        terms[bool(vote.ruling.business == deals.RENEWAL)] += vote.votes["term_weariness"].tolist()
+    assert min(terms[True]) < 0.0 == max(terms[True]) and not any(terms[False])
     beats = beats_of(history, act, "standard")
     index = [beat.name for beat in beats].index(RENEWAL)
     assert beats[index - 1].name == FIGHTING and beats[index].stage.card.title == "The mandate lapses"
