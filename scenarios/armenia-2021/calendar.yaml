@@ -14,7 +14,7 @@ calendar:
     supposed: "If Baku attacked today"
     ruling: "call it aggression"
     measure: force
-    until: 2022-10-06
+    until: 2022-10-31
   acts:
     - appeal:
         event: kyrgyz_tajik_2021

@@ -90,7 +90,7 @@ events:
       clarity: 0.6
       delimited: false
       enough: 1.0
-      men: 4800
+      men: 4000
       troops: conscripts
       cause: 0.7
       holders: 2000
@@ -104,10 +104,10 @@ events:
   prague_ceasefire:
     title: "Mediators stop the war in Armenia"
     narrative: "mediators stopped the war in Armenia"
-    at: 2022-10-06
+    at: 2022-10-31
     if: "crisis_open(armenia_sept_2022)"
     do: [{end_crisis: {of: armenia_sept_2022}}]
-    source: "invented, on the day of the Prague meeting; on record the fighting stopped after two days"
+    source: "invented, on the day of the Sochi meeting; on record the fighting stopped after two days"
   moscow_needs_friends:
     title: "Short of friends, Moscow thinks twice about losing Armenia"
     narrative: "Moscow, short of friends, began to think twice about losing Armenia"

@@ -21,6 +21,7 @@ parameters:
 
 events:
   armenia_sept_2022: {crisis: {men: 4300}}
+  prague_ceasefire: {at: 2022-10-06, source: "invented, on the day of the Prague meeting"}  # before any vote on renewal
 
 bookmarks:
   one-good-turn:

@@ -14,7 +14,7 @@ calendar:
     supposed: "If Kyiv struck today"
     ruling: "call it an attack on Russia"
     measure: force
-    until: 2022-12-02
+    until: 2022-12-26
   acts:
     - appeal:
         event: tajik_afghan_2021

@@ -31,6 +31,7 @@ parameters:
   calendar_resolve: 45
   calendar_call_up: 64  # a second mobilisation in two months; about what reserves gain in this fight
   calendar_safe: 80
+  war_stake: 30  # Kyiv does not stop at the first town
   security_war: 0.67  # losing the whole province leaves a fifth of the country's security
   calendar_defeat: 0.9  # a ruler who began the war answers for a defeat at home
 

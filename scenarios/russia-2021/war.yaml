@@ -56,6 +56,7 @@ events:
     source: "assumption: it offsets what the autumn takes from their will to help, so that the odds shown before it stay true"
   armenia_sept_2022:
     crisis: {men: 4200, clarity: 1.0}
+  prague_ceasefire: {at: 2022-10-06, source: "invented, on the day of the Prague meeting"}  # before Russia's own war
   valuyki_2022:
     title: "Ukraine strikes back towards Valuyki"
     narrative: "Ukraine struck back across the Russian border, towards Valuyki"
@@ -70,7 +71,7 @@ events:
       delimited: false
       self_inflicted: true
       enough: 1.0
-      men: 5700
+      men: 5000
       troops: conscripts
       cause: 0.75
       holders: 1400
@@ -85,7 +86,7 @@ events:
   valuyki_mud:
     title: "Mud ends the fighting around Valuyki"
     narrative: "mud ended the fighting around Valuyki"
-    at: 2022-12-02
+    at: 2022-12-26
     if: "crisis_open(valuyki_2022)"
     do: [{end_crisis: {of: valuyki_2022}}]
     source: "invented"

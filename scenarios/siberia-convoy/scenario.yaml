@@ -40,7 +40,7 @@ parameters:
   calendar_rival: 0.6
   calendar_resolve: 40
   calendar_troops_bill: 40
-  calendar_call_up: 48  # about what reserves gain in this fight
+  calendar_call_up: 36  # about what reserves gain in this fight
   calendar_safe: 80
   security_war: 0.72  # losing the whole province leaves a fifth of the country's security
   calendar_defeat: 0.5
@@ -57,6 +57,7 @@ parameters:
   talks_of_others: 0  # this world has nobody to mediate
   talks_ripe: 0.1
   war_recruits: 0.09  # the Emperor's levies keep coming, so no line holds for ever without help
+  war_stake: 30  # and he does not count their cost
   occasion_days: 30
   planned_odds: 6  # a force takes every brigade that is offered
   patience: 0.5  # no government takes its brigade out of a fight of a few weeks

@@ -84,9 +84,9 @@ events:
       external: 0.35
       clarity: 0.6
       enough: 1.0
-      men: 9500
+      men: 8200
       troops: militia
-      cause: 0.7
+      cause: 0.6
       holders: 4000
       loyalty: 0.95
       places:  # ground to retake: the rebels begin with the north, and dig in while the government waits

@@ -37,8 +37,9 @@ parameters:
   calendar_outbid: 1
   calendar_resolve: 50
   calendar_troops_bill: 40
-  calendar_call_up: 36  # about what reserves gain in this fight
+  calendar_call_up: 42  # about what reserves gain in this fight
   calendar_safe: 80
+  war_stake: 30  # the rebels do not bargain early
   security_war: 0.78  # losing the whole province leaves a fifth of the country's security
   calendar_defeat: 0.5
   calendar_objection: 1.2

@@ -14,6 +14,7 @@ from sim.narration.history_phrases import ALARMS, OF_LIVING_HISTORY, POSTPONED, 
 from sim.narration.motions import finding_words, motion_phrase
 from sim.narration.names import date_text, describe_clause, instrument_words, sentence_case, state_in_sentence, state_or
 from sim.narration.outcomes import ENDINGS
+from sim.narration.rounds import reason_words, wave_words
 from sim.narration.templates import CONTEXT, fill_template
 from sim.rules.vocab import deals, kinds
 from sim.rules.vocab.contingents import AFTER_LOSSES
@@ -190,6 +191,8 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "detail": detail_words,
     "help": detail_words,
     "alarm": alarm_words,
+    "why": lambda context: reason_words(int(context.row.kind), int(context.row.detail), context.language),
+    "wave": lambda context: wave_words(float(context.row.value), context.language),
     "crisis": crisis_words,
     "deed": lambda context: fill_first_complete(
         phrases.SPOKE.get(int(context.row.detail), phrases.SPOKE[kinds.STATEMENT]), context

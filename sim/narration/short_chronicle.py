@@ -31,7 +31,9 @@ ENDS = (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
 WORDS_ONLY = (kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED)
 OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 """Kinds whose subject is the serial of a crisis, and which are folded with it."""
-OF_A_PRICE = (kinds.E_HELP_BOUGHT, kinds.E_PRICE_REFUSED, kinds.E_CAVEAT_BOUGHT)
+OF_A_PRICE = (kinds.E_HELP_BOUGHT, kinds.E_PRICE_REFUSED, kinds.E_CAVEAT_BOUGHT, kinds.E_ALLY_KEPT, kinds.E_ALLY_UNPAID)
+OF_A_ROUND = (kinds.E_WAVE_ARRIVED, kinds.E_CALLED_UP, kinds.E_CEASEFIRE_OFFERED, kinds.E_PEACE_SOUGHT, kinds.E_FIGHTS_ON)
+"""Kinds that a long war repeats. Only the first of each is reported."""
 GRAVE = (
     kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED,
     *CAPTURES, *OF_A_PRICE, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
@@ -77,6 +79,8 @@ class ShortChronicler(Chronicler):
     def take(self, row: np.record) -> None:
         """Process a row, and note what decides whether its crisis is routine."""
         kind, subject = int(row.kind), int(row.subject)
+        if kind == kinds.E_WAVE_GATHERS or (kind in OF_A_ROUND and (kind, subject) in self.said):
+            return
         if kind == kinds.E_ESCALATED:
             if (kind, subject) in self.said:  # a war that grows week by week is said to do so once
                 return

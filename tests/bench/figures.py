@@ -92,6 +92,7 @@ GROUPS = {
     "endings": Group("campaigns:measure_endings", scenario_pages("endings", WORLDS)),
     "chapters": Group("chapters:measure_chapters", {"chapters": VALIDATION}),
     "war-skill": Group("war_skill:measure_war_skill", {"war-skill": VALIDATION}),
+    "council-in-war": Group("council_in_war:measure_council_in_war", {"council-in-war": VALIDATION}),
     "war-questions": Group("war_questions:measure_war_questions", {"war-questions": VALIDATION}),
     "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/programs.md"}),
     "speed": Group(

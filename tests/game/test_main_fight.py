@@ -157,11 +157,11 @@ def test_recalls_in_one_turn_leave_the_last_troops(invasion):
 
 
 @pytest.mark.parametrize("ask", [KINDS, WINDOW_KINDS])
-def test_only_a_program_is_asked_after_the_war_of_a_what_if(invasion, ask):
+def test_a_what_if_ends_with_its_war(invasion, ask):
     table = invasion("RUS", ask)
     while table.question and theatre_of(table.game.space, table.game.space.world.main_fight["crisis"].item(0)) >= 0:
         table.play(helpful(table))
-    assert table.game.is_over == (ask == WINDOW_KINDS)
+    assert table.game.is_over and table.game.day < table.game.last_day and table.score("RUS") > 0
 
 
 def test_a_reason_does_not_call_a_yes_without_troops_an_abstention():

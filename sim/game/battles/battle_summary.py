@@ -15,8 +15,7 @@ from sim.narration.theatres import TheatreView
 from sim.rules.compiler import call
 from sim.rules.fights.axes import has_lost_capital
 from sim.rules.fights.consequences import final_status
-from sim.rules.fights.front.peace import LULL, has_its_aim
-from sim.rules.fights.front.staff import has_halted
+from sim.rules.fights.front.peace import has_its_aim
 from sim.rules.fights.prospects import SPENT, STALEMATE
 from sim.rules.fights.turn import days_of
 from sim.rules.orders.troop_orders import side_of
@@ -30,10 +29,10 @@ ENDS_OF_WILL = ("worn", "heart", "streets", "guarded", "outmatched", "stalled", 
 """Why the challenger gave up: too few men, no will, no streets, every target guarded, outmatched, no town taken, or other."""
 
 
-STOPPED = ("talks", "quiet", "spent", "lull", "halted", "aim")
+STOPPED = ("talks", "quiet", "spent", "lull", "yielded", "aim")
 """Why both sides stopped: a negotiated agreement, months without an attack, or one side out of will or men.
 
-On a front, also a line that stood still, or an invader that ended its offensive or had its objective.
+On a front, also a line that stood still, a side that gave up, or an invader that had its objective.
 """
 
 
@@ -162,7 +161,7 @@ def stopped_by(world: World, slot: int, ended: int) -> str:
     if theatre.is_front:
         was_lived = int(theatre.next_step) == ended + 1
         if was_lived and int(theatre.until) >= NEVER and int(theatre.outcome) != words.HELD_OUT:
-            return _front_stopped_by(world, slot, ended)
+            return _front_stopped_by(world, slot)
     if int(theatre.outcome) not in (words.SETTLED, words.FROZEN_LINE) or int(theatre.until) < NEVER or not was_lived:
         return ""
     if (sides["will"] < SPENT).any() or (sides["men"] < SPENT * sides["start"]).any():
@@ -170,16 +169,17 @@ def stopped_by(world: World, slot: int, ended: int) -> str:
     return "quiet" if is_quiet else "talks"
 
 
-def _front_stopped_by(world: World, slot: int, ended: int) -> str:
-    """Return which condition of `front_verdict` held. Talks that succeed by chance leave no trace, so they come last."""
-    theatre = world.theatres[slot]
+def _front_stopped_by(world: World, slot: int) -> str:
+    """Return which condition of `front_verdict` held."""
+    theatre, courses = world.theatres[slot], world.theatre_sides["course"][slot]
+    if (courses == words.YIELDS).any():
+        return "yielded"
     if int(theatre.offer) == words.BOTH_OFFER:
         return "talks"
     if call(has_its_aim, world, slot) or call(has_lost_capital, world, slot):
         return "aim"
-    if call(has_halted, world, slot):
-        return "halted"
-    return "lull" if ended - int(theatre.moved_on) >= LULL else "talks"
+    is_agreed = theatre.has_ceasefire or int(theatre.offer) >> words.CHALLENGER
+    return "talks" if is_agreed and (courses[words.HOLDER] == words.OFFERS or int(theatre.offer) & 1) else "lull"
 
 
 def last_attacks(game: Game, slot: int, crisis: int, state: str, ended: int) -> tuple[int, ...]:

@@ -6,6 +6,7 @@ from typing import Literal, NamedTuple
 import numpy as np
 
 from sim.game.battles.balance import Balance
+from sim.narration.rounds import wave_range
 from sim.rules.charter.contributions import ANSWER_NO, ANSWER_YES
 from sim.rules.compiler import call
 from sim.rules.fights.axes import CONTACT_KM, TOWN_KM, entry_of, is_engaged, km_between
@@ -17,7 +18,7 @@ from sim.rules.vocab import contingents, deals, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.crises.appeals import is_before_council
-from sim.rules.world.crises.rounds import has_rounds
+from sim.rules.world.crises.rounds import TIRED, has_rounds
 from sim.rules.world.layout import Setting, World
 from sim.rules.world.military.arrivals import troops_there
 from sim.rules.world.troops import side_helped
@@ -25,8 +26,6 @@ from sim.rules.world.troops import side_helped
 Answer = Literal["unasked", "open", "refused", "granted"]
 FORTIFIED = 0.25
 """The entrenchment from which a town is shown as fortified."""
-TIRED = 0.5
-"""The weariness from which an ally is shown as tired of the war."""
 
 
 class Force(NamedTuple):
@@ -69,6 +68,15 @@ class Help(NamedTuple):
     is_tired: bool = False
 
 
+class Wave(NamedTuple):
+    """The troops that an invader is seen to gather: since when, when they are due, and their range."""
+
+    announced: int
+    due: int
+    fewest: float
+    most: float
+
+
 class FightDay(NamedTuple):
     """The state of a fight. `theatre`, `sides` and `places` are copies of its rows, and `answer` is the council's on troops."""
 
@@ -91,6 +99,7 @@ class FightDay(NamedTuple):
     """That of the main battle, if a screen has added it."""
     renewal: int = NEVER
     """On a front, the day of the council's next vote on keeping its force there."""
+    wave: Wave | None = None
 
     @property
     def is_front(self) -> bool:
@@ -101,6 +110,11 @@ class FightDay(NamedTuple):
     def outcome(self) -> int:
         """How it has ended, or `RUNNING`."""
         return int(self.theatre["outcome"])
+
+    @property
+    def has_halted(self) -> bool:
+        """Whether the invader has ended its offensive with an offer. One whose reason is its odds or its costs may fight on."""
+        return bool(self.theatre["has_ceasefire"] and self.sides["reason"][words.CHALLENGER] <= words.HAS_AIM)
 
     @property
     def dead(self) -> float:
@@ -177,10 +191,15 @@ def read_fight(world: World, setting: Setting, slot: int, serial: int) -> FightD
     attackers = KILLED * float(units["lost"][units["side"] == words.CHALLENGER].sum())
     killed = max(0.0, float(theatre["dead"]) - attackers), attackers
     holder, challenger = (float(call(spirit_of, setting, side)) if theatre["is_front"] else 1.0 for side in sides)
-    renewal = _renewal(world, slot, serial)
+    renewal, wave, invader = _renewal(world, slot, serial), None, sides[words.CHALLENGER]
+    if invader["called"] > 0.0 and theatre["outcome"] == words.RUNNING:
+        due = int(invader["called_on"])
+        wave = Wave(due - int(setting.parameters["notice_of_others"][0]), due, *wave_range(float(invader["announced"])))
+    sides["called"] = 0.0  # only its size is secret
     return FightDay(
-        today, theatre, sides, places, forces, help, answer, landing, answered, killed, (holder, challenger), renewal=renewal
-    )
+        today, theatre, sides, places, forces, help, answer, landing, answered, killed, (holder, challenger), renewal=renewal,
+        wave=wave,
+    )  # fmt: skip
 
 
 def _renewal(world: World, slot: int, serial: int) -> int:

@@ -14,12 +14,18 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import WEEK
 from sim.rules.world.crises.appeals import is_before_council
+from sim.rules.world.layout import World
 
-Kind = Literal["opening", "orders", "price", "appeal", "terms", "rejected", "answer", "fell", "besieged", "lull", "goes_on"]
+Kind = Literal[
+    "opening", "orders", "price", "appeal", "terms", "rejected", "answer", "fell", "besieged", "lull", "goes_on", "wave"
+]
 OF_THE_STAFF = ("opening", "orders")
 """The kinds at which the General Staff asks where to stand. At all others, a government asks what to pay."""
+OFFERS = (kinds.E_CEASEFIRE_OFFERED, kinds.E_PEACE_SOUGHT)
 MOST, MOST_AS_ALLY, PAUSE = 5, 2, 3
 """The decisions of a party and of an ally in one fight, besides offers, and the least days between two."""
+LONG_QUIET = 8 * WEEK
+"""The least days without a question after which a party reviews its war on a front, however often it has decided before."""
 
 
 class TurningPoint(NamedTuple):
@@ -32,9 +38,13 @@ class TurningPoint(NamedTuple):
 def is_offered_terms(game: Game, serial: int, side: int) -> bool:
     """Return whether the enemy of a side offers to stop the fighting."""
     world, slot = game.space.world, theatre_of(game.space, serial)
-    has_stood_down = side == words.HOLDER and world.theatres["has_ceasefire"][slot]
+    has_stood_down = world.theatres["has_ceasefire"][slot] if side == words.HOLDER else _seeks_peace(world, slot)
     is_sent = world.theatre_sides["state"][slot, 1 - side] in pending_commands(game.space, serial, words.TALKS)["state"]
     return bool(has_stood_down or is_sent or world.theatres["offer"][slot] >> 1 - side & 1)
+
+
+def _seeks_peace(world: World, slot: int) -> bool:
+    return bool(world.theatre_sides["course"][slot, words.HOLDER] == words.OFFERS)
 
 
 def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozenset[int], decided: int) -> TurningPoint | None:
@@ -56,6 +66,8 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return None
     if since == 0 and side >= 0:
         return TurningPoint("opening")
+    if side >= 0 and fight.is_front and game.day >= since + max(LONG_QUIET, 2 * (since - int(fight.theatre["opened"]))):
+        return TurningPoint("goes_on")  # ministers make no peace for a player, who must therefore be asked again
     is_mustering = fight.answer == "granted" and not fight.help and game.day <= fight.theatre["answered"] + PAUSE
     if (
         decided >= (1 if _is_lesson(game) else MOST if side >= 0 else MOST_AS_ALLY)
@@ -86,7 +98,7 @@ def _is_offer_new(game: Game, seat: str, serial: int, since: int) -> bool:
     """Return whether a player's offer follows the seat's last order, or a computer state's its last review."""
     orders = [entry for entry in _commands(game, serial) if entry["state"] == seat or entry["option"] == "talks"]
     rows = (row for row in game.branch.events[: game.seen_events] if row["day"] >= since)
-    has_stood_down = any((row["kind"], row["subject"]) == (kinds.E_CEASEFIRE_OFFERED, serial) for row in rows)
+    has_stood_down = any(row["kind"] in OFFERS and row["subject"] == serial for row in rows)
     return has_stood_down or (bool(orders) and orders[-1]["state"] != seat)
 
 
@@ -105,6 +117,8 @@ def _news(fight: FightDay, since: int, lost: frozenset[int], is_party: bool) -> 
     towns = {*fight.towns} - _given_up(fight)
     if is_party and fight.theatre["answered"] >= since:
         return TurningPoint("answer")
+    if is_party and fight.wave is not None and fight.wave.announced >= since:
+        return TurningPoint("wave")
     if fallen := (fight.lost - lost) & towns:
         return TurningPoint("fell", _most_valuable(fight, fallen))
     if not fight.is_front:

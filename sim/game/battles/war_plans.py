@@ -8,6 +8,7 @@ from sim.game.ai.appeal_preview import prospect
 from sim.game.ai.vote_prediction import Rehearsal
 from sim.game.battles.battle import battle_of
 from sim.game.battles.calls import call_of
+from sim.game.battles.coalition import Coalition, read_coalition
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
 from sim.game.battles.turning_points import OF_THE_STAFF, TurningPoint, is_offered_terms
@@ -19,6 +20,7 @@ from sim.rules.compiler import call
 from sim.rules.fights.axes import flank_line, main_line
 from sim.rules.fights.commands import obey
 from sim.rules.fights.front.plans import choose_rally
+from sim.rules.fights.front.rounds import largest_call_up
 from sim.rules.fights.front.staff import direct_troops
 from sim.rules.fights.turn import days_of
 from sim.rules.judgement.request import troops_to_seek
@@ -29,12 +31,13 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.calendars import is_announced
+from sim.rules.world.crises.rounds import CALL_UP, has_rounds
 
 Kind = Literal[
     "hold", "fall_back", "attack", "guard", "carry_on", "pay", "appeal", "reserves", "offer", "accept", "wait", "stay", "home"
 ]  # fmt: skip
-MOST_PLANS, CALL_UP = 3, 0.25
-"""The answers to one question, and the reservists of one call-up as a share of the troops with which a side began."""
+MOST_PLANS = 3
+"""The answers to one question."""
 LEAST_PRICE = 0.5
 """The points from which a price counts."""
 
@@ -79,6 +82,7 @@ class WarPlans:
         self._is_offered = battle.is_party and is_offered_terms(game, serial, battle.side)
         self.call = call_of(game, seat, serial) if point.kind in ("price", "appeal") else None
         self._outlooks: dict[Plan, PlanOutlook] = {}
+        self._coalitions: dict[Plan, Coalition | None] = {}
         self._prices: dict[Plan, CommandPrice] = {}
 
     @property
@@ -97,12 +101,31 @@ class WarPlans:
             if all(self.beats(plan, other) for other in plans):
                 plans = [*(other for other in plans if self.beats(other, plan)), plan]
         free = [plan for plan in plans if plan.kind == "wait"]
+        if self.tired_ally >= 0 and free and all(plan.kind != "pay" for plan in plans):  # the ally would stay anyway
+            return (*free,)
         return (*[plan for plan in plans if plan not in free][: MOST_PLANS - len(free)], *free)
 
     def beats(self, plan: Plan, other: Plan) -> bool:
-        """Return whether a plan is noticeably better than another on any count: ground, power, lives or one of its prices."""
+        """Return whether a plan is noticeably better than another on any count: ground, power, lives, renewal or a price."""
         is_cheaper = any(theirs - mine >= LEAST_PRICE for mine, theirs in zip(self._bill(plan), self._bill(other), strict=True))
+        is_cheaper |= self.chance_of_renewal(plan) - self.chance_of_renewal(other) >= NOTICED
         return is_cheaper or self.outlook(plan).gains_over(self.outlook(other), self.battle.side)
+
+    @property
+    def tired_ally(self) -> int:
+        """The ally whose price for staying is the question, or -1."""
+        crisis = open_crisis_index(self.battle.space, self.battle.serial)
+        return -1 if self.call is None else int(self.battle.space.world.crises["tired_ally"][crisis]) - 1
+
+    def coalition(self, plan: Plan) -> Coalition | None:
+        """Return the vote on a new mandate after a plan, if a tired ally asks. Otherwise None."""
+        if self.tired_ally >= 0 and plan not in self._coalitions:
+            self._coalitions[plan] = read_coalition(self.battle, plan.orders)
+        return self._coalitions.get(plan)
+
+    def chance_of_renewal(self, plan: Plan) -> float:
+        """Return the chance of that vote, or 0."""
+        return found.chance if (found := self.coalition(plan)) else 0.0
 
     def _bill(self, plan: Plan) -> tuple[float, float, float]:
         """Return the points that a plan is expected to cost at home and abroad, and 1 if it asks for peace or gives up land."""
@@ -160,7 +183,7 @@ class WarPlans:
         """Return what to expect after a plan, if no later order is given. All plans share their random numbers."""
         if plan not in self._outlooks:
             battle, space = self.battle, self.battle.with_orders(plan.orders)
-            if self._is_offered and not self.fight.theatre["has_ceasefire"]:  # forecasts hide a player's other orders
+            if self._is_offered and self.fight.sides["is_led"][1 - battle.side]:  # forecasts hide a player's other orders
                 space.world.theatres["offer"][battle.slot] |= 2 >> battle.side
             found = battle.fight._replace(space=space, offers=0, is_spare=True).simulate()
             units = battle.space.world.formations[battle.slot]
@@ -234,13 +257,16 @@ class WarPlans:
         declined = () if decision is None else (answer_order(decision, "no" if decision.kind == "price" else "none"),)
         yield Plan("wait", -1, (*declined, lead))
         terms = Plan("accept" if self._is_offered else "offer", -1, (*declined, lead, battle.order("talks")))
-        if self._is_offered:
+        if self._is_offered and self.tired_ally < 0:
             yield terms
         if decision is not None and (decision.kind == "price" or self.chance_of_troops > 0.0):
             is_price = decision.kind == "price"
             yield Plan("pay" if is_price else "appeal", -1, (answer_order(decision, "yes" if is_price else self._troops), lead))
         side = self.fight.sides[battle.side]
-        men = float(int(min(side["reserve"], float(f"{CALL_UP * side['start']:.2g}"))))
+        most = CALL_UP * side["start"]
+        if call(has_rounds, self.game.space.world.theatres[battle.slot]):  # what a computer government could call up today
+            most = call(largest_call_up, battle.space.world, battle.setting, battle.slot, battle.side)
+        men = float(int(min(side["reserve"], float(f"{most:.2g}"))))
         yield Plan("reserves", -1, (*declined, battle.order("reinforce", men)))
         if not self._is_offered and self._is_legal(terms) and self.outlook(terms).stops >= NOTICED:
             yield terms

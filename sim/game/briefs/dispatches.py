@@ -113,7 +113,7 @@ def _of_allies(before: FightDay, after: FightDay, states: Sequence[str], languag
 def _of_armies(before: FightDay, after: FightDay, towns: Mapping[int, str], language: str) -> Iterator[Dispatch]:
     for side, (old, new) in enumerate(zip(before.sides, after.sides, strict=True)):
         steps = [int(max(0.0, one["men"] / max(1.0, new["start"]) - 1.0) / GROWTH) for one in (old, new)]
-        if steps[1] > steps[0]:
+        if steps[1] > steps[0] and (side == HOLDER or before.wave is None):
             title = translate("The attackers are reinforced" if side else "The defenders are reinforced", language)
             detail = translate("Recruits and reserves bring their own army to {n:,.0f}.", language, n=rounded(new["men"]))
             yield Dispatch(title, detail, side)
@@ -122,6 +122,12 @@ def _of_armies(before: FightDay, after: FightDay, towns: Mapping[int, str], lang
         elif new["will"] < LOW_WILL <= old["will"]:
             title = translate("The attackers waver" if side else "The defenders waver", language)
             yield Dispatch(title, translate("Their will is low, so they fight worse.", language), 1 - side)
+    if after.wave is not None and after.wave != before.wave:
+        size = translate("{fewest:,.0f} to {most:,.0f} more troops.", language, fewest=after.wave.fewest, most=after.wave.most)
+        yield Dispatch(translate("A new wave gathers", language), size, CHALLENGER, True, after.wave.announced)
+    if before.wave is not None and before.wave.due < after.day:
+        size = translate("The attackers now have {n:,.0f}.", language, n=rounded(after.sides["men"][CHALLENGER]))
+        yield Dispatch(translate("The wave arrives", language), size, CHALLENGER, True, before.wave.due)
     if before.sides["shown"][CHALLENGER] >= 0 > after.sides["shown"][CHALLENGER]:
         yield Dispatch(translate("The attack halts", language), _why_halted(after, towns, language), HOLDER)
     elif before.sides["shown"][CHALLENGER] < 0 <= after.sides["shown"][CHALLENGER] and after.places["advance"].max() > 0.0:
@@ -137,6 +143,6 @@ def _why_halted(day: FightDay, towns: Mapping[int, str], language: str) -> str:
         return translate("The attackers hold their objective, {place}.", language, place=towns[int(day.theatre["objective"])])
     if day.sides["will"][CHALLENGER] < SPENT:
         return translate("The attackers lost the will to go on.", language)
-    if day.theatre["has_ceasefire"] or (day.theatre["held_fire"] | day.theatre["offer"]) >> CHALLENGER & 1:
+    if day.has_halted or (day.theatre["held_fire"] | day.theatre["offer"]) >> CHALLENGER & 1:
         return translate("The attackers offer a ceasefire.", language)
     return balance_words(day.balance, language) if day.balance and day.balance.stronger == HOLDER else ""

@@ -164,15 +164,20 @@ def _stand(council: Council, motion: MotionReading, voter: Voter) -> Stand:
     figures = translate("Yes {yes}, no {no}.", language, yes=percent(round(voter.yes, 2)), no=percent(round(voter.no, 2)))
     if voter.state == motion.target and motion.crisis > 0 and voter.yes >= LEANING and _has_appealed(council, motion):
         return Stand(translate("Asks for help", language), "megaphone", "blue", figures=figures)
-    if voter.yes >= LEANING:
-        return Stand(translate("Firmly for" if voter.yes >= SURE else "Leans yes", language), "check", "good", reason, figures)
-    if voter.no >= LEANING:
-        return Stand(translate("Firmly against" if voter.no >= SURE else "Leans no", language), "x", "danger", reason, figures)
     if voter.absent >= LEANING:
         return Stand(translate("Stays away", language), "door-open", "second", figures=figures)
-    if voter.abstain >= LEANING:
-        return Stand(translate("May abstain", language), "minus", "second", reason, figures)
-    return Stand(translate("Wavering", language), "circle-help", "gold", reason, figures)
+    return stand_at(voter.yes, voter.abstain, voter.no, language)._replace(reason=reason, figures=figures)
+
+
+def stand_at(yes: float, abstain: float, no: float, language: str) -> Stand:
+    """Return where a member with these chances of each vote stands."""
+    if yes >= LEANING:
+        return Stand(translate("Firmly for" if yes >= SURE else "Leans yes", language), "check", "good")
+    if no >= LEANING:
+        return Stand(translate("Firmly against" if no >= SURE else "Leans no", language), "x", "danger")
+    if abstain >= LEANING:
+        return Stand(translate("May abstain", language), "minus", "second")
+    return Stand(translate("Wavering", language), "circle-help", "gold")
 
 
 def _chance_with(council: Council, serial: int, choice: str) -> float:

@@ -1,6 +1,7 @@
 """The brief of a turning point: what has happened, how the race stands, and what each answer costs and is expected to bring."""
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 import numpy as np
 
@@ -19,8 +20,10 @@ from sim.rules.fights.turn import REFUSED_OFFER
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.number_format import percent
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.gauges import has_gauges
-from sim.utils.language.messages import translatable
+from sim.utils.dates import format_date
+from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import list_names, translate, translate_message, translate_plural
 
 HEADLINES = translatable({
@@ -28,7 +31,7 @@ HEADLINES = translatable({
     "refused": "The council sends no troops", "besieged": "The battle for {place}", "lull": "The front stands still",
     "rejected": "They reject your offer", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming", "price": "Troops, at a price",
-    "staying": "They stay, at a price",
+    "staying": "They stay, at a price", "tired": "{state} wants out", "wave": "A new wave is coming",
     "caveat": "An attack, at a price", "appeal": "{place} has fallen", "appeal later": "The council may hear you again",
 })  # fmt: skip
 TITLES = translatable({
@@ -45,7 +48,7 @@ MEANINGS = translatable({
     "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
     "reserves": "They join at once.",
     "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
-    "accept": "The fighting stops at the next talks.",
+    "accept": "The fighting stops with the next talks, or on a front at once.",
     "pay": "A treaty makes you more dependent on that ally for good.",
     "appeal": "The members are as reluctant as before, but have new facts. You can appeal again only once.",
     "wait": "Your orders stand.", "stay": "Your troops fight as far as their mandate allows.",
@@ -60,6 +63,7 @@ CALLS = translatable({
     "price": "It offers {n:,.0f} troops of its own, if you sign a treaty that ties your country to it.",
     "caveat": "Its {n:,.0f} troops only guard. They may attack if you sign a treaty that ties your country to it.",
     "staying": "The mandate has lapsed. Its {n:,.0f} troops stay if you sign a treaty that ties your country to it.",
+    "tired": "It is tired of the war, and asks for a treaty that ties your country to it. The allies vote on staying on {day}.",
     "appeal": "The facts have changed, so you may ask the council once more.",
 })  # fmt: skip
 HOLDS = translatable((
@@ -86,6 +90,10 @@ STOPS = translatable((
     "The fighting almost surely goes on", "The fighting probably goes on", "The fighting may stop",
     "The fighting probably stops", "The fighting almost surely stops",
 ))  # fmt: skip
+RENEWING = translatable((
+    "Renewal is very unlikely", "Renewal is unlikely", "Renewal is a toss-up", "Renewal is likely", "Renewal is almost sure",
+))  # fmt: skip
+DAY = Message("{d} {MMMM}", context="date")
 FAR_OFF = 60
 """The days beyond which the date of a fall is too uncertain to give."""
 NEARER = 0.25
@@ -109,9 +117,11 @@ class PlanWords:
 
     @property
     def _bargain(self) -> str:
-        """What a price is asked for: the lifting of a `caveat`, troops that are `staying`, or else new troops (`price`)."""
+        """What a price is asked for: a `tired` ally, lifting a `caveat`, troops that are `staying`, or more (`price`)."""
         crises = self.war.game.space.world.crises
         crisis = crises[crises["serial"] == self.war.battle.serial]
+        if self.war.tired_ally >= 0:
+            return "tired"
         return "caveat" if crisis["is_price_of_caveat"].any() else "staying" if crisis["force_at_a_price"].any() else "price"
 
     def _speaker(self) -> int:
@@ -137,10 +147,19 @@ class PlanWords:
         race, decision = [*self._race(self.war.outlook(plan))], self.war.call
         if decision is not None:
             template = CALLS[self._bargain if decision.kind == "price" else decision.kind]
-            request = translate(template, self.language, n=rounded(decision.value))
-            return " ".join((request, *race[:1]))
+            request = translate(template, self.language, n=rounded(decision.value), day=self._date(self.fight.renewal))
+            return request if self.war.tired_ally >= 0 else " ".join((request, *race[:1]))
+        if self.war.point.kind == "wave" and (wave := self.fight.wave) is not None:
+            coming = translate(
+                "They gather {fewest:,.0f} to {most:,.0f} more troops, due on {day}.", self.language, fewest=wave.fewest,
+                most=wave.most, day=self._date(wave.due),
+            )  # fmt: skip
+            return f"{coming} {self._armies()}"
         is_help_news = self.war.point.kind == "answer" and self.fight.help
         return " ".join(race if race and is_help_news else (self._armies(), *race))
+
+    def _date(self, day: int) -> str:
+        return format_date(date.fromordinal(day), DAY, self.language) if day < NEVER else ""
 
     def title(self, plan: Plan) -> str:
         """Return the title of an answer."""
@@ -160,6 +179,12 @@ class PlanWords:
             row = int(plan.orders[-1].value) // words.PACKED
             is_there = any((one.row, one.goal) == (row, plan.place) for one in self.war.own)
             template = translatable("Keep guarding {place}") if is_there else translatable("Shift troops to {place}")
+        elif plan.kind == "reserves" and self.war.tired_ally >= 0:
+            template = translatable("Relieve them with {n:,.0f}")
+        elif plan.kind == "wait" and self.war.tired_ally >= 0:
+            template = translatable("Offer nothing")
+        elif plan.kind == "reserves" and self._is_wave:
+            template = translatable("Gather {n:,.0f} more")
         elif plan.kind == "pay" and self._bargain != "price":
             template = translatable("Pay for their attack") if self._bargain == "caveat" else translatable("Pay to keep them")
         elif plan.kind == "attack" and self.war.renews(plan):
@@ -189,11 +214,16 @@ class PlanWords:
         rows = [[*self._effects(*one, sorted(named), bool(is_for_power))] for one in zip(plans, outlooks, strict=True)]
         return {
             plan.id: Caption(
-                self.title(plan), ICONS[plan.kind], tuple(row), self._price(plan), figures=tuple(self._figures(outlook)),
+                self.title(plan), ICONS[plan.kind], tuple(row), self._price(plan), figures=(*self._figures(plan, outlook),),
                 note=self._meaning(plan),
             )
             for plan, outlook, row in zip(plans, outlooks, rows, strict=True)
         }  # fmt: skip
+
+    @property
+    def _is_wave(self) -> bool:
+        """Whether the seat's call-up would have to gather first."""
+        return self.field.is_challenger and bool(call(has_rounds, self.war.game.space.world.theatres[self.war.battle.slot]))
 
     def _sues(self, plan: Plan) -> bool:
         is_for_land = self.fight.is_front and self.fight.theatre["aim"] == words.LAND
@@ -210,6 +240,8 @@ class PlanWords:
         kind = self._bargain if kind == "price" else kind
         kind = "alone" if kind == "refused" and self.fight.help else kind
         kind = "appeal later" if kind == "appeal" and war.point.place < 0 else kind
+        if kind == "tired":
+            return translate(HEADLINES[kind], self.language, state=war.game.names.text("states", war.tired_ally))
         role = "enemy" if self.field.is_challenger else ""
         template = HEADLINES.get(f"{role} {kind}") or HEADLINES.get(kind)
         if template is None or ("{place}" in template and war.point.place < 0):
@@ -218,6 +250,8 @@ class PlanWords:
 
     def _ask(self) -> str:
         war, kinds = self.war, {plan.kind for plan in self.war.plans}
+        if war.tired_ally >= 0:
+            return translate("Pay to keep them?", self.language)
         if "accept" in kinds:
             return translate("Do you stop here?", self.language)
         if not war.battle.is_party:
@@ -247,7 +281,7 @@ class PlanWords:
         objective = int(fight.theatre["objective"])
         if fight.is_front and fight.places["kind"][objective] == words.CAPITAL and objective not in fight.lost:
             if outlook.falls[objective] >= NOTICED:
-                yield self._fill(translatable("If {place} falls, the war is over."), objective)
+                yield self._fill(translatable("If {place} is lost, so is the government."), objective)
 
     def _keeps(self, outlook: PlanOutlook, place: int) -> float:
         """Return the chance that the holder never loses a place or, if it is lost, has it back at the end."""
@@ -286,14 +320,17 @@ class PlanWords:
 
     def _effects(self, plan: Plan, outlook: PlanOutlook, places: Sequence[int], is_for_power: bool) -> Iterator[Effect]:
         is_peace = plan.kind in ("offer", "accept")
+        is_political = plan.kind == "appeal" or self.war.coalition(plan) is not None
         if plan.kind == "appeal":
             yield wording.odds_words(wording.PASSING, self.war.chance_of_troops, self.language)
+        elif is_political:
+            yield wording.odds_words(RENEWING, self.war.chance_of_renewal(plan), self.language)
         else:
             yield self._odds(STOPS, outlook.stops) if is_peace else self._fate(outlook, places[0])
         if is_peace and self.fight.theatre["aim"] == words.LAND and outlook.stops > 0.0:
             yield self._terms(outlook)
-        elif len(places) > 1 or plan.kind == "appeal":
-            yield self._fate(outlook, places[0 if plan.kind == "appeal" else -1])
+        elif len(places) > 1 or is_political:
+            yield self._fate(outlook, places[0 if is_political else -1])
         elif is_for_power:
             yield self._odds(STANDS, 1.0 - outlook.ousted)
         elif count := int((outlook.stays_lost[self.fight.towns] > 0.5).sum()):
@@ -351,6 +388,13 @@ class PlanWords:
 
     def _meaning(self, plan: Plan) -> str:
         meaning, days = translate(MEANINGS[plan.kind], self.language), self.war.order_days
+        if plan.kind == "reserves" and self._is_wave:
+            notice = int(self.war.battle.setting.parameters["notice_of_others"][0])
+            meaning = translate(
+                "They arrive on {day}, and the enemy sees them gather.", self.language, day=self._date(self.fight.day + notice)
+            )
+        elif plan.kind == "reserves" and self.war.tired_ally >= 0:
+            meaning = translate("Your reservists join at once, and take a part of the ally's burden.", self.language)
         if self._sues(plan):
             meaning += " " + translate("The more they hold, the likelier they are to settle for it.", self.language)
         lasts = translate_plural("The order stands for {n} day.", "The order stands for {n} days.", days, self.language)
@@ -359,7 +403,9 @@ class PlanWords:
             lasts = translate("The order stands until you change it, or the fight for this place is over.", self.language)
         return f"{meaning} {lasts}" if plan.orders[-1].option in words.FORMATION_TASKS else meaning
 
-    def _figures(self, outlook: PlanOutlook) -> Iterator[tuple[str, str]]:
+    def _figures(self, plan: Plan, outlook: PlanOutlook) -> Iterator[tuple[str, str]]:
+        if (coalition := self.war.coalition(plan)) is not None:
+            yield translate("Renewal, if voted on today", self.language), percent(round(coalition.chance, 2))
         for place in self.fight.towns:
             template = translatable("{place} is freed") if place in self.fight.lost else translatable("{place} holds")
             yield self._fill(template, place), percent(round(self._keeps(outlook, place), 2))

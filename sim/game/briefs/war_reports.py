@@ -134,7 +134,7 @@ def _standstill(day: FightDay, names: Mapping[int, str], language: str) -> str:
         return translate("The attackers hold their gains, and wait to see what the allies do.", language)
     if not day.is_front:
         return translate("No place changed hands.", language)
-    if day.theatre["has_ceasefire"] or day.sides["will"][words.CHALLENGER] < SPENT:
+    if day.has_halted or day.sides["will"][words.CHALLENGER] < SPENT:
         return translate("The line hardly moved: the attackers have ended their offensive.", language)
     if day.theatre["held_fire"]:
         return translate("The line hardly moved while talks were tried.", language)
@@ -146,11 +146,15 @@ def _standstill(day: FightDay, names: Mapping[int, str], language: str) -> str:
 def end_words(last: FightDay, names: Mapping[int, str], language: str) -> str:
     """Return why a fight has ended, or "" if its state does not tell."""
     theatre, will = last.theatre, last.sides["will"]
+    if last.sides["course"][words.HOLDER] == words.YIELDS:
+        return translate("The defenders had no hope left, and gave in.", language)
     if last.outcome in (words.HELD_OUT, words.SETTLED):
         if last.is_front and last.day - theatre["regained_on"] <= WEEK:
             return translate("The attackers were being driven back, and gave up what they still held.", language)
         if theatre["standoff"] == last.outcome:
             return translate("The attackers chose to withdraw once the allies had answered.", language)
+        if last.is_front and last.sides["course"][words.CHALLENGER] >= words.OFFERS:
+            return translate("The attackers saw too little to gain, and went home.", language)
         is_spent = will[words.CHALLENGER] < SPENT and theatre["aim"] != words.PROTEST
         return translate("The attackers lost the will to go on.", language) if is_spent else ""
     if last.is_front and theatre["objective"] in last.lost:

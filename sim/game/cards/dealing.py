@@ -47,7 +47,7 @@ GAP_GUESTS = 6
 def chosen(cabinet: Advisers) -> list[tuple[str, str]]:
     """Return this month's cards, the most pressing first, each with the state that it is about."""
     game, today, names, drawn = cabinet.game, cabinet.game.today, available_cards(cabinet), []
-    if cabinet.bookmark == ADDED_CRISIS and today <= game.scenario.bookmarks[ADDED_CRISIS].until:  # routine waits for the story
+    if cabinet.bookmark == ADDED_CRISIS and game.is_in_story:  # routine waits for the story
         names = [name for name in names if name in cabinet.own]
     draws = draw_for_cards(game.setup.seed, f"deal {cabinet.state} {cabinet.card_log.month}", names)
     for name, draw in zip(names, draws, strict=True):

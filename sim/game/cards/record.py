@@ -138,8 +138,9 @@ class GameRecord(GamePosition):
 
     @property
     def is_settled(self) -> bool:
-        """Whether the game ended early, by a scenario ending, with its calendar or because no player is left in office."""
-        if self.is_calendar_over:
+        """Whether the game ended early: by a scenario ending, with its calendar or its war, or with no player left in office."""
+        is_hour = self.space.world.main_fight["judges_until"].item(0) == self.last_day
+        if self.is_calendar_over or (is_hour and self.is_fight_judged):
             return True
         return self.ending is not None or (bool(self.ledger_builders) and all(map(self.is_out, self.ledger_builders)))
 

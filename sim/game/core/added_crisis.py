@@ -21,8 +21,8 @@ from sim.scenario.own_entries import own_entries, written_paths
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import languages, names_in, translate
 
-DAYS = 120
-"""How long its shortest game lasts. Most fights are over by then."""
+DAYS, DAYS_OF_WAR = 120, 1095
+"""How long its shortest game lasts. That of an invasion ends with its war, and after three years at the latest."""
 TRUST_OF_FAVOUR = 8.0
 """The points of trust for one favour in the ledger. A full contingent is worth two favours."""
 SCORES = {
@@ -117,7 +117,8 @@ class _Writer:
     def __init__(self, loaded: LoadedScenario, crisis: ScriptedCrisis) -> None:
         self.scenario, self.crisis, self.day = loaded.scenario, crisis, crisis.day or loaded.scenario.first_day
         self.names = [loaded.names.in_language(language, names_in(language)) for language in languages()]
-        self.until = date.fromordinal(min(self.day.toordinal() + DAYS, self.scenario.span.last.toordinal())).isoformat()
+        days = DAYS_OF_WAR if crisis.kind == kinds.AGGRESSION else DAYS
+        self.until = date.fromordinal(min(self.day.toordinal() + days, self.scenario.span.last.toordinal())).isoformat()
 
     def bookmark(self, states: Iterable[str]) -> dict[str, Any]:
         return {
@@ -125,6 +126,7 @@ class _Writer:
             "summary": self._each(self._title, LINE_LETTERS), "briefing": self._each(self._story, STORY_LETTERS),
             "picture": "column" if self.crisis.kind == kinds.AGGRESSION else "night",
             "seats": {state: self._seat(state) for state in states}, "fight": self.crisis.event,
+            "ends_with_fight": self.crisis.kind == kinds.AGGRESSION,
         }  # fmt: skip
 
     def _each(self, write: Callable[[Names], str], letters: int) -> dict[str, str]:

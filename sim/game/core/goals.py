@@ -133,6 +133,7 @@ class GoalBook:
         world.main_fight[...] = 0
         if mark.fight is not None:
             world.main_fight["number"] = self.setting.script["number"][self.names.event(mark.fight)]
+            world.main_fight["judges_until"] = hour * mark.ends_with_fight
         graded = {one.name for one in self.sources if one.bookmark == bookmark == ADDED_CRISIS and one.entry.score}
         if GAUGED in graded:
             world.main_fight["has_gauges"], world.outcomes["security"] = 1, FULL

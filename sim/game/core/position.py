@@ -111,6 +111,17 @@ class GamePosition:
         return calendar["stage"].item(0) == CLOSED and self.names.states[calendar["state"].item(0)] in self.seats.people
 
     @property
+    def is_fight_judged(self) -> bool:
+        """Whether the bookmark's goals have been judged early, because its main fight is over."""
+        return 0 < self.space.world.main_fight["judged_on"].item(0) < self.day
+
+    @property
+    def is_in_story(self) -> bool:
+        """Whether the first period of the bookmark's game is still running."""
+        mark = self.scenario.bookmarks.get(self.setup.bookmark)
+        return mark is not None and self.today <= mark.until and not self.is_fight_judged
+
+    @property
     def failure(self) -> Failure | None:
         """The error that has stopped the simulation, or None. A failed game is over, but has no result."""
         return failure_of(self.space.world)

@@ -221,7 +221,7 @@ class Schedule:
     def _is_delegated(self, fight: Turn) -> bool:
         """Return whether a fight asks nothing today, because a what-if's story comes first."""
         game, serial = self.game, int(fight.subject)
-        is_story = game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until
+        is_story = game.setup.bookmark == ADDED_CRISIS and game.is_in_story
         if not is_story or own_commands(game, serial, fight.seat):
             return False
         crises = game.space.world.crises

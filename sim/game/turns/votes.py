@@ -94,7 +94,7 @@ def _changes_little(game: Game, seat: str, fork: MotionFork) -> bool:
     if motion.crisis <= 0:
         is_words = motion.matter == kinds.DECLARATION
         return bool(motion.proposer == place and (is_words or fork.chance({place: kinds.YES}, DRAWS) > 1.0 - DOUBTFUL))
-    if game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until:
+    if game.setup.bookmark == ADDED_CRISIS and game.is_in_story:
         return False
     measure = kinds.INSTRUMENTS[motion.instrument]
     return measure in TOKENS and not GoalEffects(game, seat).of_help(int(motion.crisis), measure)

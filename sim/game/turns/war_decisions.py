@@ -50,7 +50,7 @@ class WarDecisions:
         theatre, is_party = game.space.world.theatres[slot], side_of(game.space, slot, game.names.state(turn.seat)) >= 0
         if self.asks_every_turn or Calendar(game, turn.seat).exists:
             return self.asks_every_turn or Wars(game, turn.seat).is_announced(serial)
-        if game.setup.bookmark == ADDED_CRISIS and game.today <= game.scenario.bookmarks[ADDED_CRISIS].until:
+        if game.setup.bookmark == ADDED_CRISIS and game.is_in_story:
             return bool(theatre["opened"] == game.first_day)
         return bool(theatre["level"] >= SERIOUS and (is_party or theatre["is_front"]))
 

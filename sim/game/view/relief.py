@@ -70,7 +70,7 @@ def is_for_main_war(game: Game, decision: OpenDecision) -> bool:
         return False
     if crisis in world.main_fight["crisis"]:
         return True
-    is_aside = world.main_fight["crisis"].any() and game.today <= game.scenario.bookmarks[game.setup.bookmark].until
+    is_aside = world.main_fight["crisis"].any() and game.is_in_story
     return bool(world.theatres["is_front"][slot] and not is_aside)
 
 

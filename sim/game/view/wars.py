@@ -29,6 +29,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.world.calendars import is_announced
 from sim.rules.world.crises.cases import measures_in_crisis
+from sim.rules.world.crises.rounds import has_rounds
 from sim.utils.language.messages import Message, join_messages
 
 TOPICS = ("appeal", "reserves", "terms")
@@ -224,7 +225,10 @@ class Wars(Subject):
     def _call_ups(self, crisis: int, slot: int, side: int) -> list[WarAnswer]:
         reserve = self.game.space.world.theatre_sides["reserve"].item(slot, side)
         stay = Message("Reservists replace your losses little by little, at no further cost.")
-        answers = [WarAnswer("reserves:none", self._command(HANDED_OVER, crisis), Message("Call up nobody"), stay)]
+        title = Message("Call up nobody")
+        if call(has_rounds, self.game.space.world.theatres[slot]):
+            title, stay = Message("Call up nobody now"), Message("Your ministers may call up reservists in a later round.")
+        answers = [WarAnswer("reserves:none", self._command(HANDED_OVER, crisis), title, stay)]
         for id, title, share in (("some", Message("Call up a quarter"), RESERVES), ("all", Message("Call up everybody"), 1.0)):
             order = self._command("reinforce", crisis, float(int(share * reserve)))
             if self.game.try_order(order) is None:
@@ -250,6 +254,8 @@ class Wars(Subject):
         if suing_enemy(self.game, crisis, str(self.seat)):
             title, offer = Message("Accept their terms"), Message("The enemy has offered talks. If you agree, the fighting ends.")
         fight_on = Message("Your envoys come home." if has_offered else "The General Staff attacks where it can.")
+        if call(has_rounds, self.game.space.world.theatres[theatre_of(self.game.space, crisis)]):
+            fight_on = join_messages(" ", (fight_on, Message("Your ministers may make peace in a later round.")))
         answers = [
             WarAnswer("terms:fight", self._command(HANDED_OVER, crisis), Message("Fight on"), fight_on),
             WarAnswer("terms:offer", self._command("talks", crisis), title, offer),

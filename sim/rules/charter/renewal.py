@@ -118,6 +118,7 @@ def settle_renewal(world: WorldRows, setting: SettingRows, motion: int, is_adopt
     release_opponents(world, motion, force, is_adopted)
     if is_adopted:
         extend_mandate(world, deployment, days)
+        deployment.has_priced = 0
     elif not ask_patron_to_stay(world, setting, motion, force):
         deployment.leaves = today
         order_home(world, force)

@@ -6,6 +6,7 @@ from sim.rules.vocab.arithmetic import share
 from sim.rules.vocab.calendar import NEVER, WEEK, next_week_start
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.crises.origin import is_in_record
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.crises.standoff import widen
 from sim.rules.world.pools import close_decision, crisis_slot, open_decision
 from sim.rules.world.queries import may_escalate
@@ -32,14 +33,14 @@ def is_fixed(setting, crisis):
 
 @rule
 def ask_attacker(world, setting, crisis):
-    """Every few weeks, ask the attacker to decide by next Monday whether to escalate. Fixed scripted crises are exempt."""
+    """Every few weeks, ask the attacker to decide by next Monday whether to escalate. Not in a fixed crisis or in rounds."""
     record = world.crises[crisis]
     today = world.now[0].day
     if not is_attack(record.kind) or record.aggressor < 0 or is_fixed(setting, record):
         return
     if record.theatre >= 0 and world.theatres[record.theatre].reacts_on != 0:  # it waits for the council's answer
         return
-    if record.theatre >= 0 and world.theatres[record.theatre].has_ceasefire == 1:
+    if record.theatre >= 0 and (world.theatres[record.theatre].has_ceasefire == 1 or has_rounds(world.theatres[record.theatre])):
         return
     if today - record.reviewed >= int(setting.parameters[0].review_weeks) * WEEK:
         record.reviewed = today
@@ -86,7 +87,7 @@ def change_course(world, setting, crisis, option, organisation=-1):
         return
     log_event(
         world, event, who=record.aggressor, whom=record.target, organisation=organisation, subject=record.serial,
-        detail=record.kind, value=record.intensity,
+        detail=0 if event == kinds.E_CEASEFIRE_OFFERED else record.kind, value=record.intensity,
     )  # fmt: skip
 
 

@@ -9,16 +9,30 @@ from sim.rules.dynamics.logistics import dispatch
 from sim.rules.dynamics.patron_price import LEAST_PRICE, ask_price, lift_caveat, pay_price, price_of_help, waives_price
 from sim.rules.dynamics.staying import end_lapsed_force, force_awaiting
 from sim.rules.vocab import deeds, kinds
-from sim.rules.vocab.contingents import ASKED, GUARD_ONLY, HAS_REFUSED, NO_CAVEAT, NOT_ASKED, SEND, SEND_AT_A_PRICE, SEND_TO_GUARD
+from sim.rules.vocab.contingents import (
+    ASKED,
+    GUARD_ONLY,
+    HAS_REFUSED,
+    NO_CAVEAT,
+    NOT_ASKED,
+    SEA,
+    SEND,
+    SEND_AT_A_PRICE,
+    SEND_TO_GUARD,
+    UNPAID,
+)
 from sim.rules.vocab.theatre import CHALLENGER, HOLDER
 from sim.rules.world.chronicle import log_event, schedule_wakeup
-from sim.rules.world.crises.expeditions import count_troops, open_own_help
+from sim.rules.world.crises.expeditions import count_troops, is_own_help, open_own_help
 from sim.rules.world.crises.memory import remember_troops
 from sim.rules.world.crises.patrons import ask_for_own_help, is_patron_deciding, most_own_help, patron_to_ask
+from sim.rules.world.crises.rounds import appease
 from sim.rules.world.forces import order_home
-from sim.rules.world.military.belligerents import fighters_sent
+from sim.rules.world.military.arrivals import extend_flow
+from sim.rules.world.military.belligerents import fighters_sent, is_fighting_force
+from sim.rules.world.military.reach import relief_from
 from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
-from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
 from sim.rules.world.troops import commitment_under
 
 WORTH_ADDING = 0.5
@@ -78,19 +92,37 @@ def has_come_alone(world: WorldRows, crisis: int, patron: int) -> bool:
     )
 
 
+@rule
+def force_to_join(world: WorldRows, crisis: CrisisRow, patron: int, caveat: int) -> int:
+    """Return the patron's own force in a war that has arrived in full and has this caveat, or -1. One at sea keeps its lift."""
+    for force in range(world.now[0].deployments_used):
+        contingent = world.contingents[force, patron]
+        if is_own_help(world.deployments[force]) and is_fighting_force(world, force, crisis) and contingent.troops > 0.0:
+            if contingent.complete < world.now[0].day and contingent.caveat == caveat and contingent.route != SEA:
+                return force
+    return -1
+
+
 @rarely_called
 @rule
 def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron: int, troops: float, caveat: int) -> None:
     """Send a patron's expedition to the target of a crisis, at its own cost."""
     record, cost = world.crises[crisis], troops * setting.parameters[0].mobilisation_cost
-    force = open_own_help(world, record)
+    earlier = force_to_join(world, record, patron, caveat)
+    force = open_own_help(world, record) if earlier < 0 else earlier
     if force < 0:
         return
     deployment, contingent = world.deployments[force], world.contingents[force, patron]
-    deployment.cost = cost
-    contingent.answer, contingent.troops, contingent.caveat = 1, troops, caveat
+    deployment.cost += cost
     world.states[patron].treasury = max(0.0, world.states[patron].treasury - cost)
-    dispatch(world, setting, force, patron)
+    if earlier < 0:
+        contingent.answer, contingent.troops, contingent.caveat = 1, troops, caveat
+        dispatch(world, setting, force, patron)
+    else:
+        lift = max(troops, relief_from(world, setting, record.organisation, patron, record.target))
+        extend_flow(setting, contingent, world.now[0].day, sent=contingent.troops, troops=troops, lift=lift)
+        contingent.troops, contingent.unreported = contingent.troops + troops, contingent.unreported + troops
+        world.states[patron].troops_abroad += troops
     count_troops(world, force)
     log_event(
         world, kinds.E_TROOPS_SENT, who=patron, whom=record.target, organisation=record.organisation, subject=record.serial,
@@ -146,18 +178,21 @@ def take_hosts_answer(world: WorldRows, setting: SettingRows, question: int) -> 
     staying = deployment_slot(world, record.force_at_a_price) if record.force_at_a_price > 0 else -1
     if option == 1:
         pay_price(world, setting, record, patron)
-        if record.is_price_of_caveat == 1:
+        if record.tired_ally > 0:
+            appease(world, crisis, 1.0)
+        elif record.is_price_of_caveat == 1:
             lift_caveat(world, record, patron)
         elif record.force_at_a_price == 0:
             send_own_troops(world, setting, crisis, patron, troops, caveat=NO_CAVEAT)
     else:
-        log_event(
-            world, kinds.E_PRICE_REFUSED, who=record.target, whom=patron, organisation=record.organisation, subject=record.serial
-        )
+        kind = kinds.E_ALLY_UNPAID if record.tired_ally > 0 else kinds.E_PRICE_REFUSED
+        log_event(world, kind, who=record.target, whom=patron, organisation=record.organisation, subject=record.serial)
+        if record.is_price_of_caveat == 0 and record.tired_ally == 0:
+            world.positions[crisis, patron].asked_alone = UNPAID
         if staying >= 0:
             world.deployments[staying].leaves = world.now[0].day
             order_home(world, staying)
-    record.is_price_of_caveat, record.force_at_a_price = 0, 0
+    record.is_price_of_caveat, record.force_at_a_price, record.tired_ally = 0, 0, 0
 
 
 @rule

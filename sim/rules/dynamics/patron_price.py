@@ -52,10 +52,10 @@ def ask_price(world: WorldRows, crisis: CrisisRow, patron: int, troops: float, p
     )  # fmt: skip
     if question >= 0:
         crisis.price, world.decisions[question].value, world.decisions[question].whom = price, troops, patron
+        kind = kinds.E_ALLY_TIRED if crisis.tired_ally > 0 else kinds.E_PRICE_ASKED
         log_event(
-            world, kinds.E_PRICE_ASKED, who=patron, whom=crisis.target, organisation=crisis.organisation, subject=crisis.serial,
-            value=troops,
-        )  # fmt: skip
+            world, kind, who=patron, whom=crisis.target, organisation=crisis.organisation, subject=crisis.serial, value=troops
+        )
 
 
 @rule
@@ -68,6 +68,7 @@ def pay_price(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron:
     charge_gauges(world, crisis.target, 0.0, FULL * crisis.price)
     charge_gauges(world, patron, -APPLAUSE * FULL * crisis.price, 0.0)
     kind = kinds.E_CAVEAT_BOUGHT if crisis.is_price_of_caveat == 1 else kinds.E_HELP_BOUGHT
+    kind = kinds.E_ALLY_KEPT if crisis.tired_ally > 0 else kind
     log_event(
         world, kind, who=crisis.target, whom=patron, organisation=crisis.organisation, subject=crisis.serial, value=crisis.price
     )

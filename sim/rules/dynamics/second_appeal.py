@@ -7,6 +7,7 @@ from sim.rules.compiler import rarely_called, rule
 from sim.rules.dynamics.escalation import is_attack
 from sim.rules.dynamics.own_help import ask_patron
 from sim.rules.dynamics.patron_price import offer_to_lift_caveat
+from sim.rules.dynamics.tired_allies import ask_to_be_kept
 from sim.rules.vocab import contingents, kinds
 from sim.rules.vocab.arithmetic import share
 from sim.rules.vocab.calendar import NEVER
@@ -14,8 +15,10 @@ from sim.rules.vocab.calendars import FULL
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.appeals import count_places_lost, is_before_council
 from sim.rules.world.crises.origin import is_in_record
-from sim.rules.world.crises.patrons import patron_of_war
+from sim.rules.world.crises.patrons import ask_for_own_help, patron_of_war
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.gauges import charge_gauges
+from sim.rules.world.military.belligerents import fighters_sent
 from sim.rules.world.pools import help_received, open_decision, turn_to
 from sim.rules.world.queries import help_on_ladder, is_member
 from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
@@ -58,7 +61,8 @@ def reconsider(world: WorldRows, setting: SettingRows, crisis: int) -> None:
     if lost > record.places_lost:
         record.places_lost = lost
         if patron >= 0 and world.positions[crisis, patron].asked_alone != contingents.HAS_REFUSED:
-            world.positions[crisis, patron].asked_alone = contingents.DUE_AGAIN
+            is_in_rounds = has_rounds(world.theatres[record.theatre]) and fighters_sent(world, record, patron)[0] > 0.0
+            world.positions[crisis, patron].asked_alone = contingents.ASKED if is_in_rounds else contingents.DUE_AGAIN
         if may_appeal_again(world, setting, record):
             turn_to(record, record.refused_by - 1)
             record.second_appeal = kinds.SECOND_APPEAL_OFFERED
@@ -70,5 +74,10 @@ def reconsider(world: WorldRows, setting: SettingRows, crisis: int) -> None:
     if patron >= 0 and world.positions[crisis, patron].asked_alone == contingents.DUE_AGAIN:
         ask_patron(world, setting, crisis)
         world.positions[crisis, patron].asked_alone = contingents.ASKED
+    elif patron >= 0 and world.positions[crisis, patron].would_add > 0.0:
+        ask_for_own_help(world, record, patron, world.positions[crisis, patron].would_add)
+        world.positions[crisis, patron].would_add, world.positions[crisis, patron].asked_alone = 0.0, contingents.ASKED
+    elif has_rounds(world.theatres[record.theatre]) and ask_to_be_kept(world, setting, crisis):
+        return
     elif lost > 0 and world.theatres[record.theatre].is_front == 1:
         offer_to_lift_caveat(world, setting, crisis)

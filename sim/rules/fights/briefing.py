@@ -6,11 +6,14 @@ from sim.rules.compiler import entry, rule
 from sim.rules.fights.allied_forces import call_guests, call_stationed, has_lost_patience
 from sim.rules.fights.commitment import hear_answer
 from sim.rules.fights.entry_points import delayed, is_cut_off
+from sim.rules.fights.front.patron import expect_raise, note_patron
 from sim.rules.fights.front.weariness import is_expected_to_give_up
 from sim.rules.fights.setup import clear_formation
 from sim.rules.fights.turn import days_ahead
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
+from sim.rules.world.crises.rounds import has_rounds
+from sim.rules.world.military.belligerents import demand_of_war, held_in_reserve
 from sim.rules.world.pools import help_received
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -32,6 +35,23 @@ def brief(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> 
         call_stationed(world, setting, theatre, record)
     call_guests(world, setting, theatre)
     hear_answer(world, setting, theatre, crisis)
+    if has_rounds(contest):
+        note_other_wars(world, setting, theatre, crisis)
+        if contest.need > 0.0:
+            note_patron(world, setting, theatre, crisis)
+
+
+@rule
+def note_other_wars(world: WorldRows, setting: SettingRows, theatre: int, crisis: int) -> None:
+    """Note how much of each side's army its other wars tie down. It is never less than on the first day."""
+    for side in range(2):
+        army = world.theatre_sides[theatre, side]
+        army.away = world.crises[crisis].target_away if side == words.HOLDER else world.crises[crisis].aggressor_away
+        for index in range(world.now[0].crises_used if army.state >= 0 else 0):
+            other = world.crises[index]
+            if index != crisis and other.stage == kinds.CRISIS_OPEN:
+                demand = max(demand_of_war(world, setting, other, army.state), held_in_reserve(world, setting, other, army.state))
+                army.away = max(army.away, demand)
 
 
 @rule
@@ -42,6 +62,7 @@ def move_guests_alone(world: WorldRows, setting: SettingRows, theatre: int, seed
     expected to renew their mandate, unless `sim.rules.engine.council_days.renew_ahead` has dated their departure.
     """
     today = world.now[0].day
+    expect_raise(world, setting, theatre, seed)
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         if guest.guest == 1 and guest.men > 0.0:

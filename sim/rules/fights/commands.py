@@ -11,8 +11,10 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.contingents import AS_ORDERED
+from sim.rules.world.crises.rounds import call_wave, has_rounds, relieve_tired_ally
 from sim.rules.world.gauges import charge_call_up, charge_gauges
 from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
+from sim.rules.world.row_types import WorldRows
 
 CALL_UP = 0.2
 """Readiness lost at home by calling up as many troops as the side started with."""
@@ -135,10 +137,17 @@ def set_task(world, theatre, option, formation, place):
 
 @rule
 def send_reserves(world, setting, theatre, side, men):
-    """Add reserves to a side's formations at once, half of them not ready to attack. This costs will and home readiness."""
+    """Add reserves to a side's formations at once, half of them not ready to attack. This costs will and home readiness.
+
+    An invader in a war with rounds has to gather them first.
+    """
     record = world.theatre_sides[theatre, side]
+    if side == words.CHALLENGER and has_rounds(world.theatres[theatre]):
+        call_wave(world, setting, theatre, men)
+        return
     sent = min(men, record.reserve)
-    record.reserve -= sent
+    record.reserve, record.called_on = record.reserve - sent, world.now[0].day
+    relieve_tired_ally(world, theatre, sent if side == words.HOLDER else 0.0)
     record.will = share(record.will - CALLED * sent / max(1.0, record.start))
     for index in range(words.FIRST[side], words.FIRST[side + 1]):
         formation = world.formations[theatre, index]
@@ -173,6 +182,17 @@ def stay_longer(world, theatre, state, days):
 
 
 @rule
+def take_lead(world: WorldRows, theatre: int, state: int, is_led: bool) -> None:
+    """Give a party's decisions in the rounds to its player, who fights on until offering talks, or back to its ministers."""
+    contest, side = world.theatres[theatre], side_led(world, theatre, state)
+    record = world.theatre_sides[theatre, side]
+    if record.state == state:
+        if is_led and record.is_led == 0 and has_rounds(contest):
+            record.course, contest.has_ceasefire = words.HOLDS, contest.has_ceasefire if side == words.HOLDER else 0
+        record.is_led = 1 if is_led else 0
+
+
+@rule
 def obey_one(world, setting, decision):
     """Apply one order, unless its crisis has ended."""
     crisis = crisis_slot(world, decision.subject)
@@ -184,6 +204,7 @@ def obey_one(world, setting, decision):
         stand(world, theatre, decision.state, value - 1)
         return
     open_end(world, world.crises[crisis])  # a player now decides its course
+    take_lead(world, theatre, decision.state, option != words.STAFF)
     if option == words.LEAD:
         return
     if option == words.STAFF:

@@ -31,14 +31,15 @@ def new_leader(world: WorldRows, theatre: int, state: int, is_imposed: bool) -> 
 
 @rule
 def is_capital_captured(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
-    """Return True if the challenger holds the holder's own capital, and not that of a land which it occupies or protects."""
+    """Return True if the holder has lost or given up its own capital, and not that of a land which it occupies or protects."""
     crisis = crisis_slot(world, world.theatres[theatre].crisis)
     if crisis < 0:
         return False
     record = world.crises[crisis]
     for index in range(words.PLACES):
         place = world.theatre_places[theatre, index]
-        if place.kind == words.CAPITAL and place.status == words.LOST:
+        is_lost = place.status == words.LOST or world.theatre_sides[theatre, words.HOLDER].course == words.YIELDS
+        if place.kind == words.CAPITAL and is_lost:
             return record.treaty_territory == 1 and country_of(setting, record) == record.target
     return False
 

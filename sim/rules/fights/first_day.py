@@ -70,3 +70,14 @@ def meet_challenger(world: WorldRows, setting: SettingRows, theatre: int, crisis
         at_hand = min(holder.men, max(challenger.men, BORDER_TROOPS)) * share_in_reach(world, setting, theatre, crisis)
         holder.distant = holder.men - at_hand
         bring(holder, at_hand)
+
+
+@rule
+def count_reserves(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
+    """Before the rounds, note what other wars tie down. An invading state may call up the rest of what it can bring."""
+    holder, invader = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
+    holder.away = crisis.target_away
+    if invader.state >= 0:
+        invader.away = crisis.aggressor_away
+        army = deliverable(world, setting, invader.state, country_of(setting, crisis), invader.away)
+        invader.reserve = max(0.0, setting.parameters[0].army_at_front * army - invader.men)

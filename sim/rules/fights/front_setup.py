@@ -63,10 +63,14 @@ def is_next_target(world: WorldRows, theatre: int, index: int) -> bool:
 
 
 @rule
-def is_first_onslaught(world: WorldRows, theatre: int) -> bool:
-    """Return True in a war's first week, and for as long as a large invading army is still entering the battle."""
-    days = world.now[0].day - world.theatres[theatre].opened
-    return days < WEEK or days * COMMITTED_A_DAY < world.theatre_sides[theatre, words.CHALLENGER].start
+def is_onslaught(world: WorldRows, theatre: int) -> bool:
+    """Return True in a war's first week, while a large invading army is still entering the battle, and in a wave's first week.
+
+    A wave that only holds the line of an offered ceasefire makes none.
+    """
+    today, contest, invader = world.now[0].day, world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
+    is_wave = invader.called_on <= today < invader.called_on + WEEK and contest.has_ceasefire == 0
+    return is_wave or today - contest.opened < WEEK or (today - contest.opened) * COMMITTED_A_DAY < invader.start
 
 
 @rule

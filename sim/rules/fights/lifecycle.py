@@ -6,10 +6,11 @@ from sim.rules.fights.axes import fallen_places, worth_occupied
 from sim.rules.fights.briefing import brief
 from sim.rules.fights.consequences import apply_theatre_consequences
 from sim.rules.fights.entry_points import hold_back
-from sim.rules.fights.front.chronicle import log_advance, log_capture
+from sim.rules.fights.front.chronicle import log_advance, log_capture, log_decisions, standing_of
+from sim.rules.fights.front.patron import troops_to_raise
 from sim.rules.fights.front.peace import imposed_end
 from sim.rules.fights.front.weariness import review_allies
-from sim.rules.fights.main_fight import count_main_fight, note_main_fight
+from sim.rules.fights.main_fight import count_main_fight, end_main_fight, note_main_fight
 from sim.rules.fights.outcome import count_places
 from sim.rules.fights.positional_war import note_fallen_places
 from sim.rules.fights.recorded_end import review_recorded_end
@@ -49,6 +50,7 @@ def close_theatre(world, setting, theatre, outcome):
     record_setbacks(world, theatre)
     if contest.crisis == world.main_fight[0].crisis:
         count_main_fight(world, setting, theatre, stake_lost(world, theatre))
+        end_main_fight(world)
     lose_security(world, setting, theatre)
     target, other = world.theatre_sides[theatre, 0].state, world.theatre_sides[theatre, 1].state
     crisis = crisis_slot(world, contest.crisis)
@@ -87,12 +89,19 @@ def take_turn(world, setting, theatre, crisis):
     brief(world, setting, theatre, crisis)
     if has_rounds(contest) and contest.need > 0.0:
         review_allies(world, setting, theatre, crisis)
+        if contest.patron_lift > 0.0:
+            more = troops_to_raise(world, setting, theatre, world.now[0].seed)
+            world.positions[crisis, contest.patron].would_add = more
+            contest.has_patron_raised = 1 if more > 0.0 else contest.has_patron_raised
     if contest.until < NEVER:
         review_recorded_end(world, setting, theatre, record, days_ahead(contest))
     was_paused = contest.standoff != words.RUNNING
     note_fallen_places(world, theatre)  # what fell under the record is no news
     fallen = fallen_places(world, theatre)
+    before = standing_of(world, theatre)
     simulate_step(world, setting, theatre, world.now[0].seed)
+    if has_rounds(contest):
+        log_decisions(world, theatre, before)
     note_fallen_places(world, theatre)
     for index in range(words.PLACES):
         if world.theatre_places[theatre, index].has_fallen != (fallen >> index) & 1:

@@ -7,6 +7,7 @@ from sim.rules.vocab import contingents, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import clamp, ratio, share, square_root
 from sim.rules.vocab.calendar import WEEK
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.layout import World
 from sim.rules.world.row_types import FormationRow, SettingRows, TheatreSideRow, WorldRows
 from sim.rules.world.troops import side_helped
@@ -152,8 +153,14 @@ def apply_casualties(world, setting, theatre, formation, days):
 
 
 @rule
-def recruit(side, fed, days):
-    """Take a turn's recruits from a side's reserve and return their number. `fed` scales it for supply."""
+def recruit(contest, side, fed, days):
+    """Take a turn's recruits from a side's reserve and return their number. `fed` scales it for supply.
+
+    In a war with rounds nobody comes without a decision, and the recruits go into the reserve.
+    """
+    if has_rounds(contest):
+        side.reserve += side.flow * side.start * days / WEEK * fed
+        return 0.0
     fresh = min(side.reserve, side.flow * side.start * days / WEEK * fed)
     side.reserve -= fresh
     return fresh
@@ -199,8 +206,8 @@ def reckon(world, setting, theatre, days):
     aid = aid_of(contest)
     is_holders = side_helped(contest) == words.HOLDER
     unoccupied = 1.0 - ratio(contest.taken, contest.wanted) if contest.is_front == 1 else 1.0  # lost land sends no recruits
-    fresh0 = recruit(holder, unoccupied * (aid if is_holders else 1.0), days) + bring_up(setting, holder, days)
-    fresh1 = recruit(challenger, contest.fed * (1.0 if is_holders else aid), days)
+    fresh0 = recruit(contest, holder, unoccupied * (aid if is_holders else 1.0), days) + bring_up(setting, holder, days)
+    fresh1 = recruit(contest, challenger, contest.fed * (1.0 if is_holders else aid), days)
     share0, share1 = fresh0 / max(1, standing(world, theatre, 0)), fresh1 / max(1, standing(world, theatre, 1))
     help0, help1 = 0.0, 0.0
     for index in range(words.FORMATIONS):

@@ -56,3 +56,19 @@ def update_gauges(world: WorldRows, setting: SettingRows, theatre: int) -> None:
         before = min(FULL, outcomes.office + outcomes.cost_of_war)
         outcomes.cost_of_war = min(cost, before)
         outcomes.office = before - outcomes.cost_of_war
+
+
+@rarely_called
+@rule
+def end_main_fight(world: WorldRows) -> None:
+    """If the bookmark's game ends with its fight, make the goals of its first period due tomorrow."""
+    fight, now = world.main_fight[0], world.now[0]
+    if now.day < fight.judges_until:
+        fight.judged_on = now.day + 1
+        now.reading_due, now.script_due = min(now.reading_due, fight.judged_on), min(now.script_due, fight.judged_on)
+        if fight.judges_until < now.last_day:  # a longer game goes on with its next period
+            world.goal_clock[0].round_ends = fight.judged_on
+        for state in range(world.goals.shape[0]):
+            for goal in range(world.goals.shape[1]):
+                if world.goals[state, goal].due == fight.judges_until:
+                    world.goals[state, goal].due = fight.judged_on

@@ -25,8 +25,9 @@ from sim.rules.fights.turn import next_fighting
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.crises.rounds import DRAW_WAVE, spread_of_wave
 from sim.rules.world.layout import Setting, World
-from sim.rules.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
+from sim.rules.world.rng import L_COURSE, derive_key, partial_key, random_uniform, uniform_for_key
 
 Seen = Annotated[np.ndarray, "f8[2]"]
 SEEN = (
@@ -97,6 +98,8 @@ def guess(world, setting, theatre, other, seed):
     p, contest, record = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, other]
     if contest.is_front == 1:  # its staffs plan every morning
         leave_to_staff(world, theatre, record.state)
+        record.is_led = 0
+        record.called = record.announced * spread_of_wave(random_uniform(seed, L_COURSE, contest.occasion, other, DRAW_WAVE))
     if contest.turn == 0 or contest.is_front == 1:
         return
     key = partial_key(seed, L_COURSE, derive_key(contest.occasion, GUESSED, 0))

@@ -2,7 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.fights.axes import entry_of
-from sim.rules.fights.first_day import bring, limit_attacker, meet_challenger
+from sim.rules.fights.first_day import bring, count_reserves, limit_attacker, meet_challenger
 from sim.rules.fights.front_setup import open_front
 from sim.rules.fights.insurgency import can_hide
 from sim.rules.fights.marches import UNARMED
@@ -17,6 +17,7 @@ from sim.rules.vocab.arithmetic import clamp, exp, log, ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import fail
 from sim.rules.world.crises.origin import is_in_record
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.garrisons import army_at_home, coup_tilt, loyal_army, loyal_share
 from sim.rules.world.military.at_hand import army_in_country
 from sim.rules.world.military.guards import edge_over
@@ -138,7 +139,9 @@ def set_side(side, men, cause, flow=0.0, reserve=0.0, state=-1, actor=-1):
     side.will = cause
     side.flow = flow
     side.reserve, side.distant = reserve, 0.0
-    side.lost = 0.0
+    side.called, side.announced, side.called_on, side.away = 0.0, 0.0, 0, 0.0
+    side.course, side.reason, side.is_led, side.is_wave_new, side.has_escalated = words.HOLDS, 0, 0, 0, 0
+    side.lost, side.has_widened, side.least_zeal, side.most_zeal = 0.0, 0, 0.0, 0.0
     side.moved_by_ground, side.moved_by_losses, side.moved_by_allies = 0.0, 0.0, 0.0
     side.strike = 0.0
     side.power = 0.0
@@ -418,7 +421,8 @@ def begin_theatre(world, contest, crisis):
     contest.answered, contest.has_expedition, contest.held_fire, contest.round_on = 0, 0, 0, 0
     contest.is_front, contest.objective, contest.rally, contest.plan, contest.staff_plan = 0, -1, -1, words.NO_PLAN, words.NO_PLAN
     contest.next_step, contest.moved_on, contest.regained_on, contest.has_ceasefire, contest.deepest = 0, 0, 0, 0, 0.0
-    contest.most_occupied = 0.0
+    contest.most_occupied, contest.patron_lift, contest.attacked_on = 0.0, 0.0, 0
+    contest.patron_first, contest.has_patron_raised, contest.captured_on = 0.0, 0, 0
     contest.mobilising, contest.need, contest.relieved = 0.0, 0.0, 0.0
     contest.rival, contest.reach, contest.expected, contest.surprise = 0.0, 0.0, 0.0, 0.0
     contest.standoff, contest.reacts_on = words.RUNNING, 0
@@ -507,6 +511,8 @@ def open_theatre(world, setting, crisis):
     apply_scenario_overrides(world, setting, theatre, crisis, ground=ground, skill0=skill0 * edge, skill1=skill1 / edge)
     if contest.until == NEVER or (contest.ends == words.RUNNING and not is_in_record(setting, crisis)):  # no recorded end
         open_front(world, setting, theatre, ground)
+    if has_rounds(contest):
+        count_reserves(world, setting, theatre, crisis)
     hide(world, setting, theatre, world.now[0].seed, 1.0)
     taken, wanted = 0.0, 0.0
     for index in range(words.PLACES):

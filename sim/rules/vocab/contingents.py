@@ -30,9 +30,9 @@ OWN_HELP_ORDERS = ("no", "yes", "guard_only", "at_a_price")
 """The options of an `own_help` order. The last two are a yes with a condition, and are not listed among a decision's options."""
 SEND, SEND_TO_GUARD, SEND_AT_A_PRICE = range(1, 4)
 
-PATRON_STAGES = ("not_asked", "asked", "due_again", "refused")
-"""Where a patron stands on its own help in a crisis. It is due again when its ally has lost another place."""
-NOT_ASKED, ASKED, DUE_AGAIN, HAS_REFUSED = range(4)
+PATRON_STAGES = ("not_asked", "asked", "due_again", "refused", "unpaid")
+"""Where a patron stands on its own help in a crisis. After a refused price, it is due again when its ally loses a place."""
+NOT_ASKED, ASKED, DUE_AGAIN, HAS_REFUSED, UNPAID = range(5)
 
 AS_ORDERED, AFTER_LOSSES = range(2)
 """Why an expedition's contingent leaves: the `detail` of `E_TROOPS_RETURNED`."""

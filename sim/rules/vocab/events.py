@@ -912,7 +912,11 @@ E_FRONT_CLOSED = event(
     "the deepest advance against {who} was {value:,.0f} km",
     is_quiet=True,
 )
-E_CEASEFIRE_OFFERED = event("ceasefire offered", "crises", "{who} ends its offensive and offers {whom|its target} a ceasefire")
+E_CEASEFIRE_OFFERED = event(
+    "ceasefire offered", "crises",
+    "{who|the enemy} offers {whom|its target} a ceasefire on the line[, {why}]",
+    detail="war_reason",
+)
 E_TROOPS_STAY = event(
     "troops stay", "forces",
     "{who} keeps {troops|0} troops in {whom|an allied country} on its own, without a mandate",
@@ -965,6 +969,38 @@ E_GAVE_UP = event(  # `value` is its dead, or 0 if it leaves after a vote
     "ally gave up", "forces",
     "{who} is tired of the war in {whom}, and leaves it",
 )
+E_WAVE_GATHERS = event(  # `value` is the fewest troops that the defender expects
+    "wave gathers", "forces",
+    "{who|the enemy} gathers {wave} more troops against {whom}[, {why}]",
+    detail="war_reason",
+)
+E_WAVE_ARRIVED = event("wave arrived", "forces", "{who|the enemy} brings {troops|0} more troops into {whom}")
+E_CALLED_UP = event("reservists called up", "forces", "{who} calls up {troops|0} reservists")
+E_PEACE_SOUGHT = event(
+    "peace sought", "crises",
+    "{who} offers {whom|its enemy} a ceasefire on the line[, {why}]",
+    detail="war_reason",
+)
+E_FIGHTS_ON = event(
+    "fights on", "crises",
+    "{who|the enemy} rejects a ceasefire with {whom|its enemy}[, {why}]",
+    detail="war_reason",
+)
+E_YIELDED = event(
+    "side yielded", "crises",
+    "{who|the enemy} gives up the war against {whom|its enemy}[, {why}]",
+    detail="war_reason",
+)
+E_ALLY_TIRED = event(
+    "ally tired", "forces",
+    "{who} is tired of the war, and asks {whom|its host} a price for keeping {troops|0} troops there",
+    is_quiet=True,
+)
+E_ALLY_KEPT = event(  # `value` is the dependence that is added
+    "ally kept", "forces",
+    "{whom|an ally} is tired of the war, and {who} pays for its support with a treaty that makes it more dependent for good",
+)
+E_ALLY_UNPAID = event("ally unpaid", "forces", "{whom|an ally} is tired of the war, and {who} refuses its price for staying")
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

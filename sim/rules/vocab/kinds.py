@@ -431,6 +431,7 @@ DETAILS = {
     "alienation": history.ALIENATIONS,
     "alarm": history.ALARMS,
     "character": history.CHARACTERS,
+    "war_reason": theatre.WAR_REASONS,
     "term": deals.TERMS,
     "case": ("none", *law.CASES),
     "vote_term": ("none", *VOTE_TERMS),

@@ -113,3 +113,12 @@ LAYOUT_OF = (0, 0, 1, 2, 3, 3, 0, 0, 0, 4, 3)
 """The default layout of locations for each of `kinds.CRISIS_KINDS`: 0 war, 1 border, 2 streets, 3 uprising, 4 coup."""
 THOUSANDTHS = 1000.0
 """The scale on which an event stores odds as a whole number."""
+
+COURSES = ("holds", "presses", "offers", "yields")
+"""What a side chooses in a round. It fights on, attacks at any odds, would stop on the line, or gives up all."""
+HOLDS, PRESSES, OFFERS, YIELDS = range(4)
+WAR_REASONS = ("none", "to_win", "to_hold", "has_aim", "poor_odds", "too_costly")
+"""Why it does so."""
+TO_WIN, TO_HOLD, HAS_AIM, POOR_ODDS, TOO_COSTLY = range(1, 6)
+WAVE_RANGE = 3.0
+"""The ratio of the most to the fewest troops that a defender expects in a wave that it sees gathering."""

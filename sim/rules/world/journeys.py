@@ -10,6 +10,7 @@ from sim.rules.world.forces import leader_of
 from sim.rules.world.lift import NO_LINK, days_by_route, quickest_route
 from sim.rules.world.military.arrivals import Flow, days_to_bring
 from sim.rules.world.military.means import economy_left
+from sim.rules.world.queries import allied
 from sim.rules.world.routes import NO_ROAD, flight_length, road_length
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -195,10 +196,27 @@ def days_to_first_echelon(world: WorldRows, setting: SettingRows, force: int, st
 def arrival_without_airhead(world: WorldRows, setting: SettingRows, force: int, state: int) -> int:
     """Return the day on which a contingent arrives if no airport is open, or `NEVER` if it has no other way in.
 
-    A state with a base in the host lands there.
+    A state with a base in the host lands there. One without a road gathers next door, which takes the usual notice.
     """
     contingent, deployment = world.contingents[force, state], world.deployments[force]
     if contingent.route != contingents.AIR or garrison(world, deployment.host, state) > 0.0:
         return contingent.arrives
     road = days_by_road(world, setting, force, state)
+    staging = staging_state(world, setting, state, deployment.host) if road >= NO_ROAD else -1
+    if staging >= 0:
+        p = setting.parameters[0]
+        road = p.notice_of_others + setting.roads[staging, deployment.host].distance / p.road_speed
     return NEVER if road >= NO_ROAD else deployment.decided + 1 + int(days_to_mobilise(world, setting, force, state) + road)
+
+
+@rarely_called
+@rule
+def staging_state(world: WorldRows, setting: SettingRows, state: int, host: int) -> int:
+    """Return the host's nearest neighbour that is the sender or an ally of both, or -1."""
+    best = -1
+    for other in range(world.states.shape[0]):
+        if other != host and world.states[other].present == 1 and setting.roads[other, host].neighbours == 1:
+            is_open = other == state or (allied(world, other, state) and allied(world, other, host))
+            if is_open and (best < 0 or setting.roads[other, host].distance < setting.roads[best, host].distance):
+                best = other
+    return best

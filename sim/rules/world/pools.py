@@ -172,11 +172,12 @@ def open_crisis(
             record.outcome = 0
             record.needed = kinds.NO_INSTRUMENT
             record.refused_by, record.second_appeal, record.places_lost, record.price = 0, kinds.NO_SECOND_APPEAL, 0, 0.0
-            record.is_price_of_caveat, record.force_at_a_price = 0, 0
+            record.is_price_of_caveat, record.force_at_a_price, record.tired_ally = 0, 0, 0
             for state in range(world.states.shape[0]):
                 position = world.positions[crisis, state]
                 position.excluded_below, position.excluded_above, position.deed, position.entry = 0.0, 0.0, deeds.NO_DEED, 0.0
-                position.asked_alone, position.has_priced_caveat, position.weariness = 0, 0, 0.0
+                position.asked_alone, position.has_priced_caveat, position.weariness, position.would_add = 0, 0, 0.0, 0.0
+                position.appeased, position.dead, position.has_priced_staying = 0.0, 0.0, 0
             if kind == kinds.AGGRESSION and aggressor >= 0:
                 end_hospitality(world, target, aggressor)
                 end_hospitality(world, aggressor, target)
@@ -477,6 +478,7 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
             deployment.peak = 0.0
             deployment.cost = 0.0
             deployment.occasion, deployment.side, deployment.is_half_there, deployment.awaited_decision = occasion, 0, 0, 0
+            deployment.has_priced = 0
             for state in range(world.states.shape[0]):
                 contingent = world.contingents[force, state]
                 contingent.asked = 0.0

@@ -322,6 +322,7 @@ class CrisisRow:
     second_appeal: int
     places_lost: int
     price: float
+    tired_ally: int
     is_price_of_caveat: int
     force_at_a_price: int
 
@@ -378,10 +379,18 @@ class TheatreRow:
     rally: int
     next_step: int
     moved_on: int
+    captured_on: int
+    attacked_on: int
     regained_on: int
     deepest: float
     most_occupied: float
     round_on: int
+    patron: int
+    patron_army: float
+    patron_first: float
+    has_patron_raised: int
+    patron_stake: float
+    patron_lift: float
     held_fire: int
     has_ceasefire: int
     has_expedition: int
@@ -420,6 +429,18 @@ class TheatreSideRow:
     men: float
     start: float
     reserve: float
+    called: float
+    announced: float
+    has_escalated: int
+    has_widened: int
+    is_wave_new: int
+    called_on: int
+    course: int
+    reason: int
+    least_zeal: float
+    most_zeal: float
+    is_led: int
+    away: float
     distant: float
     flow: float
     lost: float
@@ -611,6 +632,7 @@ class DeploymentRow:
     cost: float
     occasion: int
     side: int
+    has_priced: int
     awaited_decision: int
     is_half_there: int
 
@@ -646,6 +668,10 @@ class PositionRow:
     deed: int
     entry: float
     asked_alone: int
+    appeased: float
+    dead: float
+    has_priced_staying: int
+    would_add: float
     weariness: float
     has_priced_caveat: int
 
@@ -1138,6 +1164,8 @@ class MainFightRow:
     ground_lost: float
     ground_taken: float
     deaths: float
+    judges_until: int
+    judged_on: int
     has_gauges: int
 
 
@@ -2053,7 +2081,6 @@ class ParameterRow:
     march_speed: float
     fortification: float
     broken_power: float
-    will_halted: float
     march_wear: float
     fight_losses: float
     skirmish_losses: float
@@ -2280,6 +2307,9 @@ class ParameterRow:
     second_refusal: float
     war_round: float
     war_hope: float
+    war_stake: float
+    war_homeland: float
+    war_wave: float
     war_blood: float
     war_word: float
     vote_weariness: float
@@ -2289,6 +2319,7 @@ class ParameterRow:
     fidelity_half_life: float
     army_beaten: float
     attack_skill: float
+    will_halted: float
     contribute_solidarity: float
     contribute_dependence: float
     contribute_overstretch: float

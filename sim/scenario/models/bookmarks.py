@@ -116,12 +116,17 @@ class BookmarkEntry(Strict):
     fight: Identifier | None = Field(
         None, description="the event that opens the game's main fight, whose cost goals can read (`fight_ground_lost` and others)"
     )
+    ends_with_fight: bool = Field(
+        False, description="whether the goals that are due on `until` are judged, and the hour's game ends, once `fight` is over"
+    )
     seats: Annotated[dict[Identifier, SeatStart], Field(min_length=1)]
 
     @model_validator(mode="after")
     def _evening_is_longer(self) -> "BookmarkEntry":
         if self.evening is not None and self.evening < self.until:
             raise ValueError(f"the evening's game ends on {self.evening}, before the hour's: write {self.until} or a later day")
+        if self.ends_with_fight and self.fight is None:
+            raise ValueError("`ends_with_fight` needs a fight: name its event under `fight`")
         return self
 
     @property

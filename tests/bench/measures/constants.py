@@ -36,7 +36,7 @@ LIKELIEST = tuple(f"rules.{name}" for name in (
     "bargaining.bidding", "bargaining.obstacles", "living_history.attack", "living_history.deterrence",
 ))  # fmt: skip
 """The modules on the way from a war to the vote, the troops and its end."""
-PARAMETERS = {"fortification": 1.0, "broken_power": 0.4, "will_halted": 0.005}
+PARAMETERS = {"fortification": 1.0, "broken_power": 0.4, "war_stake": 18.0, "war_wave": 0.6}
 """The constants that mattered most, and so are parameters."""
 PLACEBO = "rules.fights.axes.ROAD_WORTH"
 """Only a game's scores and a player's offer of peace read it."""

@@ -48,6 +48,7 @@ def measure_fronts(scale: float) -> dict[str, Figure]:
         ("Km a day in battle", quartiles(np.concatenate(attacks), 1), "0.8, 4.0, 9.5", "70 battles after 1945"),
         ("Km a day in advances of 100 km or more", quartiles(km[km >= DEEP] / reached[km >= DEEP]), "7, 19, 30", "14 battles"),
         ("Days of a war with 1,000 battle deaths or more", quartiles(days[dead >= DEADLY]), "35, 103, 401", "38 wars"),
+        ("Battle deaths in such a war", quartiles(dead[dead >= DEADLY]), "2400, 5300, 13200", "38 wars"),
     ]
     fronts = [opened(war) for war in sample[: len(sample) // 4]]
     plans = [plan_row(fronts, *situation) for situation in SITUATIONS]

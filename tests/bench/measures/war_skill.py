@@ -25,7 +25,7 @@ events:
 APPEALS = (":rapid_reaction_force", ":defence")
 
 
-def careful(at):
+def careful(at, plans=()):
     """Take the answer with the best forecast for its price. The screen and its tooltips show all that this uses."""
     war, p = at.schedule.wars.plans(at.question.turn), at.game.setting.parameters[0]
 
@@ -35,7 +35,7 @@ def careful(at):
         risk = (plan.kind == "appeal") * war.price_of_refusal * (1 - war.chance_of_troops)
         return security - p["calendar_defeat"] * max(0, p["calendar_safe"] - security) - price.office - price.independence - risk
 
-    return max(war.plans, key=value).id
+    return max(plans or war.plans, key=value).id
 
 
 def at_random(at):
@@ -48,13 +48,26 @@ def always(kind):
     return lambda at: f"plan:{kind}" if at.question.move(f"plan:{kind}") else at.question.answers[1].id
 
 
+def spending(sign):
+    """Return the player that takes the dearest answer, or with -1 the cheapest. Among equals it chooses carefully."""
+
+    def player(at):
+        war = at.schedule.wars.plans(at.question.turn)
+        bills = {plan: sign * round(war.price(plan).office + war.price(plan).independence) for plan in war.plans}
+        fighting = {plan: bill for plan, bill in bills.items() if plan.kind not in ("offer", "accept")} or bills
+        return careful(at, [plan for plan, bill in fighting.items() if bill == max(fighting.values())])
+
+    return player
+
+
 RIVALS = {
     "flight": [("fall_back", 0), ("recall", words.PACKED), ("recall", 2 * words.PACKED)],
     "random answers": at_random,
     "always fighting forward": [("fight_forward", 0)],
     "falling back": [("fall_back", 0)],
     "always attacking": always("attack"),
-    "always calling up reserves": always("reserves"),
+    "always paying": spending(1),
+    "never paying": spending(-1),
     "the General Staff": [],
 }
 """Players, or the orders that are given once on the first day."""

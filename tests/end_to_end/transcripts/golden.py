@@ -31,7 +31,7 @@ FOLDER = Path(__file__).parent
 SEED = 1
 WHOLE = ("real-timeline", "ukraine-intervention")
 """The scenarios written out whole. No other two tell of more kinds of events in so few lines."""
-PAGE = 60
+PAGE = 66
 """Lines that the page of any other scenario has at most."""
 
 

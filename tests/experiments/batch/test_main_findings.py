@@ -48,7 +48,7 @@ def batch(tmp_path_factory):
 
 
 def screen_of(folder, scenario, *options):
-    done = command("batch", scenario, "--runs", 4, "--jobs", 1, "--out", folder / "out", *options)
+    done = command("batch", scenario, "--runs", 4, "--jobs", 1, "--out", "out", *options, cwd=folder)
     assert done.returncode == 0, done.stderr
     return done.stdout
 

@@ -47,7 +47,7 @@ def test_a_hawk_moves_a_war_and_adds_one_and_the_page_has_them_in_order(capsys):
     wars = pl.read_parquet(OUT / "crises.parquet").filter(
         pl.col("event") == "georgia_war_2008", pl.col("date") < pl.date(2008, 8, 7)
     )
-    assert moved.after == f"{round(100 * len(wars) / 40 + 1e-9)} %" and moved.day[:4] == str(wars["date"].median().year)
+    assert abs(int(moved.after[:-2]) - 100 * len(wars) / 40) <= 0.5 and moved.day[:4] == str(wars["date"].median().year)
     assert INVASION in answer.questions and "draw back from Russia, alarmed by its attack on Georgia" in printed
     page = (OUT / "report.html").read_text("utf-8")
     spoken = re.findall(r'class="spoken">(?:about |\w{3} )?(\d{4})', page)

@@ -116,6 +116,8 @@ def test_a_drawn_fight_is_marked_at_the_border_with_its_enemy():
         rows = game.snapshot.world.crises
         for row in rows[(rows["stage"] == kinds.CRISIS_OPEN) & np.isin(rows["kind"], FIGHTS) & (rows["aggressor"] >= 0)]:
             pair = states[row["target"]], states[row["aggressor"]]
+            if row["theatre"] >= 0 and game.snapshot.world.theatres["is_front"][row["theatre"]]:
+                continue  # a front is marked where it stands
             if row["event"] < 0 and pair not in seen and (border := border_between(territory.on(game.day)[0], *pair)):
                 seen.add(pair)
                 (at,) = (one.at for one in crises_of(game) if one.id == str(row["serial"]))

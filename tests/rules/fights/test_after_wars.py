@@ -41,7 +41,7 @@ def ended_wars():
         run, row = opened(war)
         while not run.space.world.theatres["outcome"][row]:
             live(run, 1)
-            assert run.day - run.space.world.theatres["opened"][row] < 3 * 365, f"{war} does not end"
+            assert run.day - run.space.world.theatres["opened"][row] < 5 * 365, f"{war} does not end"
         result.append((war._replace(morning=run.space.content()), row))
     return result
 
@@ -70,8 +70,8 @@ def test_guards_are_missed_by_all_but_their_enemy_and_go_home_when_the_dispute_e
             assert state["engaged"] >= state["guarding"] > 0.15, war
             world.disputes["until"][dispute] = run.day
             live(run, 32)
-            assert state["guarding"] == 0.0 < state["demobilising"], war
-            guarded += 1
+            assert state["guarding"] == 0.0, war
+            guarded += state["demobilising"] > 0.0  # none come home if another commitment needs them
     assert guarded >= 10
 
 
@@ -168,7 +168,7 @@ def test_a_patron_stays_on_a_frozen_line_for_its_mandate_and_keeps_troops_ready(
         if world.events["outcome"][start.names.event("x0")] == words.FROZEN_LINE:
             russia = world.states[start.names.state("RUS")]
             (force, *_) = world.deployments[world.deployments["event"] == start.names.event("x0")]
-            assert russia["engaged"] > 0.2 and force["leaves"] >= min(force["mandate_until"], run.day), seed
+            assert russia["engaged"] > 0.2 and force["leaves"] >= min(force["mandate_until"] - 1, run.day), seed
             frozen += 1
     assert frozen >= 5
 

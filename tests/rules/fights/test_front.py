@@ -11,7 +11,7 @@ from sim.game.session import Game
 from sim.rules.compiler import call
 from sim.rules.dynamics.escalation import change_course
 from sim.rules.engine.run import Run
-from sim.rules.fights.front.peace import chance_of_settling, terms_of_peace
+from sim.rules.fights.commands import take_lead
 from sim.rules.orders.order import Order
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
@@ -56,12 +56,13 @@ def test_any_written_first_day_is_kept_and_then_the_stronger_side_wins(border, m
     assert world.theatres["outcome"][0] in outcomes
 
 
-@pytest.mark.parametrize(("odds", "is_accepted"), [(1.5, True), (0.6, False)])
+@pytest.mark.parametrize(("odds", "is_accepted"), [(2.5, True), (0.6, False)])
 def test_a_ceasefire_does_not_stop_a_counter_attack(odds, is_accepted):
     run = first_morning(start_with(arena("war", {"places": with_status(border="lost", middle="contested")})))
     world = run.space.world
     set_odds(world, 0, odds)
     list(run.live(OPENED + 3))
+    call(take_lead, world, 0, int(world.theatre_sides["state"][0, words.CHALLENGER]), True)  # or it might resume its attack
     call(change_course, world, run.setting, 0, kinds.STAND_DOWN, -1)
     events = np.concatenate([drained.events for drained in run.live(OPENED + 200)])
     assert kinds.E_CEASEFIRE_OFFERED in events["kind"]
@@ -141,7 +142,7 @@ def test_a_wavering_army_keeps_fewer_towns_and_its_war_ends():
         start = start_with(war(men=30_000, holders=15_000, loyalty=loyalty))
         for seed in range(100):
             run = first_morning(start, seed)
-            list(run.live(OPENED + 700))
+            list(run.live(OPENED + 5 * 365))
             assert run.space.world.theatres["outcome"][0]
             kept.setdefault(loyalty, []).append((run.space.world.places["lost"] == 0).sum())
     assert np.mean(kept[0.2]) <= np.mean(kept[0.8]) - 0.3
@@ -165,29 +166,3 @@ def test_a_stationed_corps_counts_but_neither_ten_soldiers_nor_a_distant_corps()
 
     none, there, ten, far = with_corps(0, "SUD"), with_corps(46_000, "SUD"), with_corps(10, "SUD"), with_corps(46_000, "WES")
     assert there <= none - 0.15 and max(abs(ten - none), abs(far - none)) <= 0.05
-
-
-def test_an_invader_that_is_sued_for_peace_settles_the_sooner_the_more_it_holds():
-    chances = []
-    for statuses in ({}, {"border": "lost"}, {"border": "lost", "middle": "lost"}):
-        run = first_morning(start_with(arena("war", {"places": with_status(**statuses)})))
-        world = run.space.world
-        set_odds(world, 0, 8)
-        for turn, offer in ((0, 1), (words.DAILY, 0), (words.DAILY, 1)):
-            world.theatres["turn"][0], world.theatres["offer"][0] = turn, offer
-            chances.append(call(chance_of_settling, world, run.setting, 0))
-    assert not any(chances[::3] + chances[1::3]) and 0 == chances[2] < chances[5] < chances[8] < 1
-    world.theatre_sides["state"][0, words.CHALLENGER] = -1
-    assert call(chance_of_settling, world, run.setting, 0) == 0
-
-
-def test_an_invader_whose_main_force_advances_gives_nothing_back():
-    run = first_morning(start_with(arena("war", {"places": with_status(border="lost", middle="contested")})))
-    world, terms = run.space.world, []
-    set_odds(world, 0, 0.1)
-    list(run.live(OPENED + 1))
-    world.theatres["regained_on"][0] = world.now["day"][0]
-    for advance in (-1.0, 1.0):
-        world.theatre_places["advance"][0] = advance
-        terms.append(call(terms_of_peace, world, run.setting, 0))
-    assert terms == [words.SETTLED, words.FROZEN_LINE]

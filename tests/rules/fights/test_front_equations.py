@@ -103,7 +103,8 @@ def test_the_equations_of_the_manual_give_the_days_of_a_front(start):
                     "attack", run.setting, cover=place["cover"], dug=place["dug"], in_town=depth <= 11, ordered=ordered,
                     is_enemys_town=place["has_fallen"] != side, attacking=sum(one[3] for one in attackers),
                     guarding=sum(one[3] for one in own if one not in attackers), defence=sum(one[3] for one in enemy),
-                    is_first_onslaught=side == words.CHALLENGER and run.day - contest["opened"] < 7, rearguard=rearguard * side,
+                    is_onslaught=side == words.CHALLENGER and run.day - contest["opened"] < 7, rearguard=rearguard * side,
+                    presses=before[2]["course"][side] == words.PRESSES,
                     fortune=0.75 + call(uniform_for_key, KEY, index, side) / 2,
                 )  # fmt: skip
                 assert attack["staff_attacks"] or ordered
@@ -116,6 +117,7 @@ def test_the_equations_of_the_manual_give_the_days_of_a_front(start):
                 side = troops["side"][row]
                 losses = computed(
                     "losses", run.setting, is_between_states=True, men=troops["men"][row], troops=present, fire=1,
+                    km_lost=max(0.0, after[1]["advance"][index] * (-1 if side else 1)),
                     toll=tolls[side], side_troops=sum(one[1] for one in sides[side]),
                 )  # fmt: skip
                 assert losses["lost"] == pytest.approx(after[0]["lost"][row] - troops["lost"][row])

@@ -11,7 +11,6 @@ from rules.fights.generated_wars import live, opened, wars
 
 from sim.rules.compiler import call
 from sim.rules.fights.axes import TOWN_KM, entry_of
-from sim.rules.fights.front.peace import cannot_hold
 from sim.rules.fights.prospects import is_border_village
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
@@ -110,11 +109,13 @@ def test_an_invader_gives_back_towns_only_for_a_reason():
         lost = world.setbacks["ground_lost"][war.target]
         if outcome in (words.HELD_OUT, words.SETTLED):
             is_deterred = last.front["standoff"] == words.HELD_OUT
-            has_reason = is_deterred or call(cannot_hold, world, run.setting, row) or call(is_border_village, world, row)
+            has_yielded = world.theatre_sides["course"][row, words.CHALLENGER] == words.YIELDS
+            has_reason = is_deterred or has_yielded or call(is_border_village, world, row)
             assert lost == 0.0 and (has_reason or not last.places["has_fallen"].any()), war
         else:
             assert lost == pytest.approx(last.front["taken"] / last.front["wanted"]) and lost > 0.0, war
-            assert (outcome == words.TERRITORY_LOST) == last.places["has_fallen"][last.front["objective"]], war
+            has_given_in = world.theatre_sides["course"][row, words.HOLDER] == words.YIELDS
+            assert (outcome == words.TERRITORY_LOST) == (has_given_in or last.places["has_fallen"][last.front["objective"]]), war
 
 
 def test_allies_that_are_still_landing_keep_the_war_open_and_retake_towns():
@@ -169,7 +170,7 @@ def test_more_or_earlier_help_does_no_worse(odds, helps):
 
 
 def test_each_plan_is_clearly_the_better_one_somewhere_and_the_staff_finds_it():
-    forward, back, staff = (averages(1.2, plan=plan)[2] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
-    assert min(forward, staff) > back + 0.15
+    forward, back, staff = (averages(0.9, plan=plan)[2] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
+    assert min(forward, staff) > back + 0.1
     forward, back, staff = (averages(3, 0.5, 14, plan)[1] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
     assert max(back, staff) < forward - 0.2

@@ -52,4 +52,5 @@ def test_a_rising_for_power_may_end_in_every_way():
 
 @pytest.mark.parametrize(("target", "attacker", "least", "most"), [("GEO", "RUS", 0.8, 1.0), ("KAZ", "UZB", 0.05, 0.6)])
 def test_only_giants_mostly_take_what_they_want(target, attacker, least, most):
-    assert least <= ends(kinds.AGGRESSION, 0.6, target, attacker)["territory_lost"] <= most
+    found = ends(kinds.AGGRESSION, 0.6, target, attacker)
+    assert least <= found["territory_lost"] + found["frozen_line"] <= most  # an invader may stop short of its objective

@@ -77,9 +77,13 @@ def test_a_refused_state_appeals_once_more_after_a_loss_and_pays_for_a_second_re
 
 
 def test_a_state_that_has_vetoed_its_own_request_has_no_second_appeal():
+    vetoes = 0
     for war in wars(CASES // 4):
         run, serial, events = fought(war, everybody_votes(kinds.NO), days=40)
-        assert len(rows(events, kinds.E_APPEAL, subject=serial, organisation=focus_of(run))) == 1, war
+        if len(failed := rows(events, kinds.E_FAILED, organisation=focus_of(run), detail=kinds.COLLECTIVE_DEFENCE)):
+            assert rows(events, kinds.E_APPEAL, subject=serial, organisation=focus_of(run))["day"][-1] <= failed["day"][0], war
+            vetoes += 1
+    assert vetoes >= CASES // 8
 
 
 @pytest.mark.parametrize("kind", [kinds.AGGRESSION, kinds.INSURGENCY, kinds.UNREST])

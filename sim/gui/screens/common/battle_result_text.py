@@ -62,7 +62,7 @@ def last_words(after: Aftermath) -> str:
 STOPPED_WORDS = {
     "talks": "Losses and pressure from outside have brought a ceasefire.", "quiet": "Nobody had attacked for months.",
     "spent": "One side could not go on.", "lull": "Neither side had moved the line for weeks.",
-    "halted": "The attackers had ended their offensive.", "aim": "The attackers had reached their objective.",
+    "yielded": "One side had no hope left, and gave up.", "aim": "The attackers had reached their objective.",
 }  # fmt: skip
 """Why both sides stopped (`sim.game.battles.battle_summary.STOPPED`)."""
 ATTACK_WORDS = (

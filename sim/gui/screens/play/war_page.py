@@ -3,13 +3,15 @@
 from collections.abc import Iterator, Sequence
 
 from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
-from sim.game.briefs.war_plans import FAR_OFF, PlanWords
+from sim.game.briefs.votes import stand_at
+from sim.game.briefs.war_plans import FAR_OFF, RENEWING, PlanWords
+from sim.game.briefs.wording import odds_words
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.scene.war.panels import IN_STRENGTH, tone_of
 from sim.gui.screens.scene.war.race import capture_milestones
-from sim.gui.screens.scene.war_records import Advance, March, Milestone, War
+from sim.gui.screens.scene.war_records import Advance, March, Milestone, Renewal, War
 from sim.gui.screens.scene.war_stage import war_stage
 from sim.rules.compiler import call
 from sim.rules.fights.front.movement import march
@@ -23,6 +25,7 @@ def turning_point_stage(chamber: Chamber, plans: WarPlans, card: Card, palette: 
     assert stage.war is not None
     units = {row: PlanWords(plans).unit_name(row) for row in sorted({plan.unit for plan in plans.unit_moves})}
     war = stage.war._replace(units=units, last_day=min(stage.war.last_day, plans.game.last_day))
+    war = war._replace(renewal=_renewal(plans, UNCHANGED))
     days = (one.day for plan in (UNCHANGED, *plans.plans) for one in _milestones(war, plans, plan))
     return stage._replace(war=war._replace(milestones=(*_milestones(war, plans, UNCHANGED),), horizon=max(days, default=0)))
 
@@ -39,8 +42,17 @@ def previews_of(stage: Stage, plans: WarPlans, answers: Sequence[Plan]) -> dict[
             marches.append(March(row, goal, is_to_line, _days_of_march(plans, row, goal, task) if fight.is_front else 0))
         advances = (Advance(outlook.deepest, tone_of(war, words.CHALLENGER), translate("Expected advance")),)
         shown = war._replace(marches=tuple(marches), advances=advances, milestones=(*_milestones(war, plans, plan),))
+        shown = shown._replace(renewal=_renewal(plans, plan))
         previews[plan.id] = stage._replace(war=shown, card=stage.card._replace(text=wording.report(plan)))
     return previews
+
+
+def _renewal(plans: WarPlans, plan: Plan) -> Renewal | None:
+    if (coalition := plans.coalition(plan)) is None:
+        return None
+    language, allies = plans.game.names.language, sorted(coalition.allies, key=lambda one: one.state != plans.tired_ally)
+    members = tuple((one, stand_at(one.yes, 1.0 - one.yes - one.no, one.no, language)) for one in allies)
+    return Renewal(coalition.chance, odds_words(RENEWING, coalition.chance, language), members, plans.tired_ally)
 
 
 def _days_of_march(plans: WarPlans, row: int, goal: int, task: int) -> int:

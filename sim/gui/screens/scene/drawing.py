@@ -12,6 +12,7 @@ from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.panels import draw_card, draw_tally
 from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.scene.table import BUST, CURVE, MOST_SEATS, Table
+from sim.gui.screens.scene.war.coalition import draw_coalition
 from sim.gui.screens.scene.war.marks import draw_legend
 from sim.gui.screens.scene.war.news import toll_words
 from sim.gui.screens.scene.war.panels import draw_panels
@@ -135,6 +136,8 @@ class CouncilScene:
             draw_legend(ui, war, war.days[index], () if is_passing else war.lines, EDGE, table.y - 6.0)
             if stage.tally and not is_passing:
                 draw_tally(ui, stage.tally, (), tally)
+            elif war.renewal is not None:
+                draw_coalition(ui, war, war.renewal, tally)
             else:
                 draw_panels(ui, war, moment.progress, tally)
             return Drawn(is_ready, self._backdrop.pressed)

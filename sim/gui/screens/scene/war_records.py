@@ -5,8 +5,10 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.game.battles.coalition import Ally
 from sim.game.battles.fight_day import FightDay
 from sim.game.briefs.dispatches import Dispatch
+from sim.game.briefs.records import Effect, Stand
 from sim.gui.map.marker_data import Place
 from sim.narration.names import sentence_case
 from sim.rules.vocab.calendar import NEVER
@@ -88,6 +90,15 @@ class Party(NamedTuple):
     flag: str
 
 
+class Renewal(NamedTuple):
+    """The next vote on a mandate: its chance, that in words, each member with its stand, and the ally that asks a price."""
+
+    chance: float
+    odds: Effect
+    members: tuple[tuple[Ally, Stand], ...]
+    asking: int
+
+
 class War(NamedTuple):
     """A fight over some `days`, which a stage plays from the first to the last.
 
@@ -104,6 +115,7 @@ class War(NamedTuple):
         last_day: The day on which the game ends, or scores the fight.
         is_cut_short: Whether the game ends with these days, although the fight does not.
         horizon: A day that the line of days must reach, so that all answers to a question share its scale.
+        renewal: If set, it is shown in place of the other panels.
         units: The names of the forces that can be pressed, by row.
         selected: The row of the one that waits for a town, or -1.
     """
@@ -127,6 +139,7 @@ class War(NamedTuple):
     last_day: int = NEVER
     is_cut_short: bool = False
     horizon: int = 0
+    renewal: Renewal | None = None
 
     @property
     def is_closing(self) -> bool:

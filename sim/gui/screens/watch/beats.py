@@ -13,7 +13,7 @@ from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
 
 BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, OUTCOME = "bridge", "appeal", "roll call", "deployment", "outcome"
-FIGHTING, RENEWAL = "fighting", "renewal"
+FIGHTING, DECISION, RENEWAL = "fighting", "decision", "renewal"
 PICTURES = {
     kinds.AGGRESSION: "column", kinds.BORDER_CLASH: "border", kinds.UNREST: "square", kinds.INSURGENCY: "pass",
     kinds.TRAFFICKING: "border", kinds.DISASTER: "ward", kinds.PRESSURE: "pipes", kinds.COUP: "square",

@@ -11,6 +11,7 @@ from sim.gui.screens.watch.beats import (
     Beat,
 )
 from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.gui.screens.watch.decisions import decision_beats
 from sim.gui.screens.watch.deployment import deployment_beat
 from sim.gui.screens.watch.fighting import front_beats
 from sim.gui.screens.watch.outcome import outcome_beat
@@ -23,7 +24,7 @@ class EpisodeBeats(CrisisScene):
     def __iter__(self) -> Iterator[Beat]:
         """Yield the beats that the crisis has. A front shows who is coming, so it needs no deployment."""
         appeal, vote = self.beat(APPEAL), self.beat(ROLL_CALL)
-        votes = [*filter(None, [vote]), *renewal_beats(self)]
+        votes = [*filter(None, [vote]), *decision_beats(self), *renewal_beats(self)]
         course = front_beats(self, appeal.last_day if appeal else 0, votes) or (vote, self.beat(DEPLOYMENT))
         return filter(None, (appeal, *course, self.beat(OUTCOME)))
 

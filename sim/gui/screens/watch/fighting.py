@@ -114,7 +114,7 @@ def _with_furthest_advance(war: War, days: Sequence[FightDay]) -> War:
 
 
 def front_beats(scene: CrisisScene, since: int, votes: Sequence[Beat]) -> list[Beat]:
-    """Return a war on a front from a day on for a spectator, with its roll calls; nothing for any other crisis."""
+    """Return a war on a front from a day on for a spectator, cut by its votes and decisions; nothing for any other crisis."""
     slot, mornings = theatre_of(scene.chamber.space, scene.episode.serial), mornings_of(scene.history, scene.episode)
     first, last = max(since, mornings.start), mornings.stop - 1
     if slot < 0 or not scene.chamber.space.world.theatres["is_front"][slot] or first >= last:

@@ -61,7 +61,7 @@ def _is_repelled(scene: CrisisScene, later: Chamber) -> bool:
     """Return whether an outsider's attack has failed and left no war. Its land in red would then read as a conquest."""
     world, parties = later.space.world, {scene.episode.target, scene.enemy}
     is_outsider = scene.enemy >= 0 and scene.enemy not in later.members and not world.states["played"][scene.enemy]
-    return is_outsider and scene.episode.outcome == HELD_OUT and parties not in later.wars.values()
+    return is_outsider and scene.episode.outcome in (HELD_OUT, SETTLED) and parties not in later.wars.values()
 
 
 def _after_refusal(scene: CrisisScene) -> str:

@@ -23,7 +23,7 @@ from sim.gui.screens.scene.drawing import (
 )
 from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.scene.war.race import draw_race
-from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, RENEWAL, ROLL_CALL, Beat
+from sim.gui.screens.watch.beats import APPEAL, BRIDGE, DECISION, DEPLOYMENT, FIGHTING, OUTCOME, RENEWAL, ROLL_CALL, Beat
 from sim.gui.screens.watch.comparisons import is_same_war, source_block, with_both_rules, with_fronts, with_same_war, with_samples
 from sim.gui.screens.watch.programme import OPENING, Act, Programme, Replay
 from sim.gui.screens.watch.timeline import TIMELINE, Stop, draw_beats, draw_timeline
@@ -200,7 +200,7 @@ class WatchScreen:
         if (original := self.programme.act(*self.replay[1:], palette)) is None:
             return None
         if is_same_war(original, act):
-            return act._replace(beats=tuple(beat for beat in act.beats if beat.name != FIGHTING), is_repeat=True)
+            return act._replace(beats=tuple(beat for beat in act.beats if beat.name not in (FIGHTING, DECISION)), is_repeat=True)
         return act
 
     def _stage(self, act: Act, palette: str) -> Stage:
@@ -265,7 +265,7 @@ class WatchScreen:
     def _seek(self, act: Act) -> None:
         """Go to the `wanted` beat, or to the first after it that the act has."""
         if self.wanted:
-            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, RENEWAL, OUTCOME)
+            order = (BRIDGE, APPEAL, ROLL_CALL, DEPLOYMENT, FIGHTING, DECISION, RENEWAL, OUTCOME)
             later = (index for index, beat in enumerate(act.beats) if order.index(beat.name) >= order.index(self.wanted))
             later = (index for index in later if act.beats[index].name != FIGHTING or not _is_before_vote(act, index))
             self.beat, self.wanted = next(later, len(act.beats) - 1), ""
@@ -304,7 +304,7 @@ class WatchScreen:
 
     def _draw_foot(self, ui: Ui, act: Act | None, beat: Beat, moment: Moment) -> None:
         row = Box(EDGE, ui.screen.h - 14.0 - CONTROLS, ui.screen.w - 2 * EDGE, CONTROLS)
-        is_decided = beat.name in (DEPLOYMENT, FIGHTING, RENEWAL, OUTCOME) or (
+        is_decided = beat.name in (DEPLOYMENT, FIGHTING, DECISION, RENEWAL, OUTCOME) or (
             beat.name == ROLL_CALL and moment.called > len(beat.stage.call_order)
         )
         line = row._replace(y=row.y - GAP - TIMELINE, h=TIMELINE)

@@ -40,10 +40,14 @@ OVERRUN = 0.3
 """The largest share that is lost of the troops that stand their ground in a town when it falls."""
 HIT_IN_ROUT = 0.3
 """The share of those who are killed or wounded. The others are captured or scatter."""
+GIVEN_UP = 0.5
+"""The blow to an army's will from a town that it leaves by plan, relative to one that it loses."""
 IN_STREETS = 0.4
 """The pace of an attack through a town, relative to that on the road."""
 OCCUPIER_DIGS = 0.04
 """The entrenchment that an invader adds each day to a captured town. A third of the holder's army adds `DIGGING` to its own."""
+STRAGGLERS = 0.0005
+"""The share of the troops on the line that a side loses for each km that it is pushed back."""
 ALL_OUT, ALL_OUT_LOSSES = 0.5, 1.0
 """The shares that an all-out attack adds to its power and to its own losses. Only a government's order makes one."""
 FORTUNE = 0.5
@@ -179,7 +183,10 @@ def fight_on_line(world: WorldRows, setting: SettingRows, theatre: int, key: int
         calm = 1.0 / (1.0 + p.separation * place.between / (place.guard0 + place.guard1 + 1.0))
         place.toll0 = place.toll1 = p.skirmish_losses * p.fight_losses * calm * min(place.guard0, place.guard1) / WEEK
     # An advance halts before a town, so that it meets those who wait there.
-    return km if is_besieged(place) else min(km, depth_held(place) - TOWN_KM)
+    km = km if is_besieged(place) else min(km, depth_held(place) - TOWN_KM)
+    place.toll0 += STRAGGLERS * max(0.0, km) * place.men0
+    place.toll1 += STRAGGLERS * max(0.0, -km) * place.men1
+    return km
 
 
 @rarely_called
@@ -198,8 +205,10 @@ def change_hands(world: WorldRows, setting: SettingRows, theatre: int, index: in
                 record_losses(world, setting, theatre, formation, HIT_IN_ROUT * gone)
                 loser.lost, loser.men, formation.men = loser.lost + HIT_IN_ROUT * gone, loser.men - gone, formation.men - gone
     stake = 2.0 * setting.parameters[0].will_place * place.worth  # elsewhere, two assaults take a place
-    win_ground(loser, -stake)
+    rally = world.theatres[theatre].rally
+    win_ground(loser, -stake * (GIVEN_UP if winner == words.CHALLENGER and rally >= 0 and rally != index else 1.0))
     win_ground(world.theatre_sides[theatre, winner], stake)
+    world.theatres[theatre].captured_on = world.now[0].day
     place.has_fallen, place.dug = 1 if winner == words.CHALLENGER else 0, 0.0
     place.status = words.LOST if winner == words.CHALLENGER else words.CONTESTED
 

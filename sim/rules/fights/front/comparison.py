@@ -4,6 +4,8 @@ Both sides begin too hopeful, and only fighting corrects them (Slantchev, The Pr
 2003). Every number is an assumption.
 """
 
+import numpy as np
+
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.axes import fallen_places, main_line, worth_occupied
 from sim.rules.fights.battle import troops_by
@@ -12,12 +14,16 @@ from sim.rules.fights.front.combat import cover_against, share_at_front
 from sim.rules.fights.standoff import has_enough
 from sim.rules.vocab import contingents
 from sim.rules.vocab import theatre as words
-from sim.rules.vocab.arithmetic import exp, log, ratio, share
-from sim.rules.vocab.calendar import DAYS_IN_YEAR, WEEK
+from sim.rules.vocab.arithmetic import clamp, exp, log, ratio, share
+from sim.rules.vocab.calendar import DAYS_IN_YEAR
+from sim.rules.world.crises.rounds import HORIZON, spread_of_wave
+from sim.rules.world.rng import L_COURSE, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
 
-HORIZON = 90
-"""The days ahead for which a party counts troops."""
+DRAW_ZEAL, ZEAL, LEAST = 9996, 0.55, 0.01
+"""The RNG index of a party's hidden zeal, the spread of its logarithm, and the chance at which its tails are cut."""
+STRAIN = 4.0
+"""What using its whole army adds to the burden of each soldier, since the last ones are missed most at home."""
 FIRST_TOWN = 0.4
 """The share of the stake that goes with the first town."""
 WARINESS = 0.25
@@ -48,9 +54,12 @@ def soldier_of(world: WorldRows, setting: SettingRows, theatre: int, side: int) 
 def power_ahead(world: WorldRows, setting: SettingRows, theatre: int, side: int, is_own: bool, days: int) -> float:
     """Return a side's power in so many days, as it knows it or as its enemy guesses it. Allies' troops are announced."""
     record, today = world.theatre_sides[theatre, side], world.now[0].day
-    coming = min(record.reserve, record.flow * record.start * days / WEEK)
-    coming += min(record.distant, setting.parameters[0].reinforcement * days)
-    power = (record.men + (coming if is_own else min(coming, WARINESS * record.men))) * soldier_of(world, setting, theatre, side)
+    coming = min(record.distant, setting.parameters[0].reinforcement * days)
+    if not is_own and days > 0:
+        coming = min(coming + record.reserve, WARINESS * record.men)
+    if record.called > 0.0 and record.called_on <= today + days:
+        coming += record.called if is_own else record.announced * spread_of_wave(0.5)
+    power = (record.men + coming) * soldier_of(world, setting, theatre, side)
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]
         is_for_it = guest.guest == 1 and guest.men > 0.0 and (guest.side == words.CHALLENGER) == (side == words.CHALLENGER)
@@ -77,12 +86,13 @@ def hope_of(world: WorldRows, setting: SettingRows, theatre: int) -> float:
 
 @rarely_called
 @rule
-def prospects_of(world: WorldRows, setting: SettingRows, theatre: int, side: int, added: float) -> float:
-    """Return the share of the stake that a side expects to gain by fighting on with so much more power. It may be negative.
+def chances_of(world: WorldRows, setting: SettingRows, theatre: int, side: int, added: float) -> tuple[float, float]:
+    """Return the chances that a side gives itself, with so much more power, of taking all that it lacks and of losing all.
 
-    For a gain, today's odds count if they are better, since the side may win before its enemy's troops come.
+    For a gain, today's odds count if they are better, since the side may win before its enemy's troops come. Each year in which
+    no town has changed hands halves both chances.
     """
-    hope, won = hope_of(world, setting, theatre), share_won(world, theatre, side)
+    hope = hope_of(world, setting, theatre)
     own = hope * max(0.0, power_ahead(world, setting, theatre, side, is_own=True, days=HORIZON) + added)
     enemy = power_ahead(world, setting, theatre, 1 - side, is_own=False, days=HORIZON)
     own_today = hope * max(0.0, power_ahead(world, setting, theatre, side, is_own=True, days=0) + min(0.0, added))
@@ -91,11 +101,35 @@ def prospects_of(world: WorldRows, setting: SettingRows, theatre: int, side: int
         chance_of_breakthrough(world, setting, theatre, side, own=own_today, enemy=enemy_today),
         chance_of_breakthrough(world, setting, theatre, side, own=own, enemy=enemy),
     )
-    return gain * (1.0 - won) - chance_of_breakthrough(world, setting, theatre, 1 - side, own=enemy, enemy=own) * won
+    loss = chance_of_breakthrough(world, setting, theatre, 1 - side, own=enemy, enemy=own)
+    still = world.now[0].day - max(world.theatres[theatre].opened, world.theatres[theatre].captured_on)
+    belief = exp(-log(2.0) * float(still) / DAYS_IN_YEAR)
+    return belief * gain, belief * loss
+
+
+@rule
+def prospects_of(world: WorldRows, setting: SettingRows, theatre: int, side: int, added: float) -> float:
+    """Return the share of the stake that a side expects to gain by fighting on with so much more power. It may be negative."""
+    gain, loss = chances_of(world, setting, theatre, side, added)
+    won = share_won(world, theatre, side)
+    return gain * (1.0 - won) - loss * won
+
+
+@rule
+def zeal_of(world: WorldRows, theatre: int, party: int, seed: int | np.uint64) -> float:
+    """Return the hidden factor on a party's stake. Its median is 1, and its quartiles are 0.55 and 1.8."""
+    u = clamp(random_uniform(seed, L_COURSE, world.theatres[theatre].occasion, party, DRAW_ZEAL), LEAST, 1.0 - LEAST)
+    return exp(ZEAL * log(u / (1.0 - u)))
+
+
+@rule
+def burden_of(troops: float, army: float) -> float:
+    """Return what some troops weigh on a party with so large an army."""
+    return troops * (1.0 + STRAIN * ratio(troops, army))
 
 
 @rule
 def price_of_soldier(world: WorldRows, setting: SettingRows, theatre: int, state: int, bled: float) -> float:
     """Return what a soldier at war costs a state that has lost the share `bled` of those it sent, relative to the first day."""
     years = float(world.now[0].day - world.theatres[theatre].opened) / DAYS_IN_YEAR
-    return 1.0 + years + setting.parameters[0].war_blood * bled * (0.5 + world.states[state].democracy)
+    return 1.0 + years + setting.parameters[0].war_blood * bled * (0.5 + (world.states[state].democracy if state >= 0 else 0.0))

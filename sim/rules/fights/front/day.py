@@ -4,20 +4,20 @@ import numpy as np
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.axes import fallen_places, is_on_line
-from sim.rules.fights.battle import win_ground
 from sim.rules.fights.commitment import weigh_commitment
 from sim.rules.fights.front.combat import fight_on_line, form_line, move_line
 from sim.rules.fights.front.movement import follow_line, move_troops
-from sim.rules.fights.front.peace import front_verdict, has_its_aim
+from sim.rules.fights.front.peace import front_verdict
+from sim.rules.fights.front.rounds import bring_wave, hold_round
 from sim.rules.fights.front.staff import direct_troops, order_attack
-from sim.rules.fights.front_setup import cross_border, is_first_onslaught
+from sim.rules.fights.front_setup import cross_border, is_onslaught
 from sim.rules.fights.losses import reckon
 from sim.rules.fights.outcome import count_places, feel, shock_of_losses
-from sim.rules.fights.standoff import keeps_standing_off, pause_if_awaited, sample_reaction
+from sim.rules.fights.standoff import sample_reaction
 from sim.rules.fights.turn import days_of, weigh_refused_offer
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import share
-from sim.rules.world.crises.rounds import is_round
+from sim.rules.world.crises.rounds import has_rounds, is_round
 from sim.rules.world.rng import L_COURSE, derive_key, partial_key
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import count_down_order
@@ -43,8 +43,6 @@ def fight_along_front(world: WorldRows, setting: SettingRows, theatre: int, key:
     for index in range(words.PLACES):
         if world.theatre_places[theatre, index].advance != 0.0:
             move_line(world, setting, theatre, index, world.theatre_places[theatre, index].advance)
-    if invader.target < 0 and not has_its_aim(world, theatre):
-        win_ground(invader, -setting.parameters[0].will_halted)
     holder.will, invader.will = share(holder.will), share(invader.will)
     for index in range(words.FORMATIONS):
         if world.formations[theatre, index].men > 0.0:
@@ -69,20 +67,24 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     contest.held_fire, fallen = 0 if is_turn else contest.held_fire, fallen_places(world, theatre)
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
-    if not keeps_standing_off(world, theatre):
-        if is_first_onslaught(world, theatre):
-            cross_border(world, theatre)
-        direct_troops(world, setting, theatre)
-        move_troops(world, setting, theatre)
-        form_line(world, setting, theatre)
-        fight_along_front(world, setting, theatre, key)
-        for side in range(2 if is_turn else 0):
-            lost, days = world.theatre_sides[theatre, side].lost, float(days_of(contest.turn - 1))
-            feel(world, setting, theatre, side, lost_before=lost, days=days)
-        contest.outcome = front_verdict(world, setting, theatre, key, is_turn)
-        pause_if_awaited(world, theatre)
-        if is_turn:
-            weigh_refused_offer(world, theatre)
+    if contest.standoff in (words.HELD_OUT, words.SETTLED):  # the attacker has withdrawn after the council's answer
+        contest.outcome, contest.next_step = contest.standoff, today + 1
+        return
+    contest.standoff = words.RUNNING  # a save may hold a pause, which fronts no longer have
+    if bring_wave(world, theatre) or is_onslaught(world, theatre):
+        cross_border(world, theatre)
+    direct_troops(world, setting, theatre)
+    move_troops(world, setting, theatre)
+    form_line(world, setting, theatre)
+    fight_along_front(world, setting, theatre, key)
+    for side in range(2 if is_turn else 0):
+        lost, days = world.theatre_sides[theatre, side].lost, float(days_of(contest.turn - 1))
+        feel(world, setting, theatre, side, lost_before=lost, days=days)
+    if has_rounds(contest):
+        hold_round(world, setting, theatre, seed)
+    contest.outcome = front_verdict(world, setting, theatre)
+    if is_turn:
+        weigh_refused_offer(world, theatre)
     if today + 1 == (today + days_of(contest.turn) if is_turn else contest.next_turn):  # orders last to the eve of a turn
         for index in range(words.FORMATIONS):
             count_down_order(world, theatre, world.formations[theatre, index])

@@ -4,7 +4,7 @@ from sim.rules.compiler import rule
 from sim.rules.fights.axes import flank_line, is_besieged, is_engaged, main_line
 from sim.rules.fights.front.combat import cover_against, fighting_power, power_against, with_support
 from sim.rules.fights.front.plans import is_held_back, review_plan
-from sim.rules.fights.front_setup import is_first_onslaught, is_gathering, is_sought
+from sim.rules.fights.front_setup import is_gathering, is_onslaught, is_sought
 from sim.rules.fights.prospects import is_spent
 from sim.rules.fights.standoff import has_enough
 from sim.rules.vocab import contingents
@@ -58,9 +58,13 @@ def direct_troops(world: WorldRows, setting: SettingRows, theatre: int) -> None:
 
 @rule
 def has_halted(world: WorldRows, theatre: int) -> bool:
-    """Return True if the invader has ended its offensive: it has what it came for, has stood down, or is spent."""
-    contest = world.theatres[theatre]
-    return contest.has_ceasefire == 1 or has_enough(contest) or is_spent(world.theatre_sides[theatre, words.CHALLENGER])
+    """Return True if the invader has ended its offensive: it has what it came for, has stood down, or is spent.
+
+    One that offers a ceasefire only for its odds or its costs fights on while the defender refuses it.
+    """
+    contest, invader = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
+    is_refused = invader.reason > words.HAS_AIM and world.theatre_sides[theatre, words.HOLDER].course < words.OFFERS
+    return (contest.has_ceasefire == 1 and not is_refused) or has_enough(contest) or is_spent(invader)
 
 
 @rule
@@ -85,11 +89,16 @@ def is_free_to_attack(world: WorldRows, theatre: int, formation: FormationRow, s
 
 @rule
 def order_attack(world: WorldRows, setting: SettingRows, theatre: int, side: int, index: int) -> None:
-    """Let a side's staff attack in a sector if the odds are better than even. A first onslaught needs only to gain ground."""
+    """Let a side's staff attack in a sector if the odds are better than even.
+
+    An onslaught needs only to gain ground. A side that presses attacks at any odds, for half a round.
+    """
     contest, place, is_invader = world.theatres[theatre], world.theatre_places[theatre, index], side == words.CHALLENGER
     strike, guard = (place.strike1, place.guard1) if is_invader else (place.strike0, place.guard0)
     defence, free = 1.0 + cover_against(setting, place, side) * power_against(place, side), 0.0
-    needed = setting.parameters[0].assault_even * defence if is_invader and is_first_onslaught(world, theatre) else defence
+    needed = setting.parameters[0].assault_even * defence if is_invader and is_onslaught(world, theatre) else defence
+    if world.theatre_sides[theatre, side].course == words.PRESSES:
+        needed = 0.0 if contest.round_on - world.now[0].day >= 0.5 * setting.parameters[0].war_round else needed
     may_attack = strike + guard > needed and ((contest.offer | contest.held_fire) >> side) & 1 == 0
     if is_invader:
         may_attack = may_attack and not has_halted(world, theatre) and has_ground_to_take(world, theatre, index)
@@ -109,4 +118,4 @@ def order_attack(world: WorldRows, setting: SettingRows, theatre: int, side: int
     record, power = world.theatre_sides[theatre, side], with_support(strike, guard)
     odds = power / (power + CONFIDENT * defence)
     if odds > record.odds:
-        record.target, record.shown, record.odds = index, index, odds
+        record.target, record.shown, record.odds, contest.attacked_on = index, index, odds, world.now[0].day

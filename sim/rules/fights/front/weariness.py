@@ -7,24 +7,17 @@ import numpy as np
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.allied_forces import bring_home, is_by_choice, row_of, strength_at_home
-from sim.rules.fights.front.comparison import price_of_soldier, prospects_of, share_won
+from sim.rules.fights.front.comparison import DRAW_ZEAL, LEAST, ZEAL, price_of_soldier, prospects_of, share_won
 from sim.rules.fights.losses import KILLED
 from sim.rules.vocab import contingents, deeds, kinds
 from sim.rules.vocab.arithmetic import log, ratio
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.rounds import is_round
 from sim.rules.world.crises.stakes import stake_in_force
-from sim.rules.world.pools import deployment_slot
+from sim.rules.world.pools import crisis_slot, deployment_slot
 from sim.rules.world.rng import L_COURSE, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import side_helped
-
-DRAW_ZEAL = 9996
-"""RNG index for the hidden factor on an ally's stake."""
-ZEAL = 0.55
-"""The spread of that factor, whose median is about 1.5. It is at least 1, since the ally has chosen to come. An assumption."""
-LEAST = 0.01
-"""The least chance or stake that a logarithm is taken of."""
 
 
 @rarely_called
@@ -38,7 +31,9 @@ def weariness_of(world: WorldRows, setting: SettingRows, theatre: int, state: in
     prospects = prospects_of(world, setting, theatre, side, 0.0)
     gain = max(0.0, prospects - prospects_of(world, setting, theatre, side, -power))
     gain += word * 0.5 * (1.0 + share_won(world, theatre, side) + prospects)
-    return log(price_of_soldier(world, setting, theatre, state, bled) * word / gain)
+    crisis = crisis_slot(world, world.theatres[theatre].crisis)
+    appeased = world.positions[crisis, state].appeased if crisis >= 0 else 0.0
+    return log(price_of_soldier(world, setting, theatre, state, bled) * word / gain) - appeased
 
 
 @rule
@@ -52,6 +47,7 @@ def gives_up(
     if today - world.contingents[force, state].arrives < setting.parameters[0].war_round:
         return False
     u = random_uniform(seed, L_COURSE, contest.occasion, world.states[state].number, DRAW_ZEAL)
+    # Its zeal is at least 1, since it has chosen to come.
     return weariness > -ZEAL * log(max(LEAST, u)) - log(max(LEAST, 1.0 - stake_in_force(world, setting, force, state)))
 
 
@@ -81,7 +77,7 @@ def review_allies(world: WorldRows, setting: SettingRows, theatre: int, crisis: 
         if state == record.target or position.deed == deeds.LEFT_EARLY or (troops <= 0.0 and not is_member):
             continue
         position.weariness = weariness_of(world, setting, theatre, state, power=power, bled=ratio(lost, lost + troops))
-        has_left = False
+        position.dead, has_left = max(position.dead, KILLED * lost), False
         for force in range(world.now[0].deployments_used if troops > 0.0 else 0):
             if is_by_choice(world, theatre, force) and world.contingents[force, state].troops > 0.0:
                 if has_left or gives_up(

@@ -68,7 +68,7 @@ def patron_to_ask(world: WorldRows, setting: SettingRows, crisis: int) -> int:
         return -1
     position = world.positions[crisis, patron]
     has_refused = position.deed in (deeds.VOTED_AGAINST, deeds.STOOD_ASIDE, deeds.LEFT_EARLY)
-    return -1 if has_refused or position.asked_alone in (contingents.ASKED, contingents.HAS_REFUSED) else patron
+    return -1 if has_refused or position.asked_alone not in (contingents.NOT_ASKED, contingents.DUE_AGAIN) else patron
 
 
 @rule
@@ -99,7 +99,7 @@ def share_of_help(world: WorldRows, crisis: CrisisRow, troops: float) -> float:
 
     Troops that already guard add half as much when their caveat is lifted.
     """
-    help = 0.0 if crisis.is_price_of_caveat == 1 else troops
+    help = 0.0 if crisis.is_price_of_caveat == 1 or crisis.tired_ally > 0 else troops
     for state in range(world.states.shape[0]):
         sent, enemy = fighters_sent(world, crisis, state)
         help += sent if enemy == crisis.aggressor else 0.0

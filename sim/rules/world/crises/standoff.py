@@ -4,6 +4,7 @@ from sim.rules.compiler import rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import share
+from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.row_types import TheatreRow, WorldRows
 
 FRESH = 0.5
@@ -20,13 +21,19 @@ def reaction_at(contest: TheatreRow, u: float) -> int:
 
 @rule
 def widen(world: WorldRows, theatre: int, is_war: bool, step: float) -> None:
-    """Escalate a theatre: add reserves and pursue all objectives. A clash that has become a war now aims at territory."""
+    """Escalate a theatre: add reserves and pursue all objectives. A clash that has become a war now aims at territory.
+
+    In a war with rounds, the attacker instead calls up a full wave with its next day of fighting.
+    """
     contest, attacker = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
     contest.level = share(contest.level + step)
     contest.enough, contest.standoff, contest.has_ceasefire = 1.0, words.RUNNING, 0
     if is_war:
         contest.aim = words.LAND
-    attacker.reserve += FRESH * attacker.start
+    if has_rounds(contest):
+        attacker.course, attacker.reason, attacker.has_escalated, attacker.has_widened = words.HOLDS, words.TO_WIN, 1, 1
+    else:
+        attacker.reserve += FRESH * attacker.start
 
 
 @rule

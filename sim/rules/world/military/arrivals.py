@@ -7,7 +7,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import log_event
-from sim.rules.world.row_types import ContingentRow, FormationRow, WorldRows
+from sim.rules.world.row_types import ContingentRow, FormationRow, SettingRows, WorldRows
 
 Flow = tuple[float, float, float, float, float]
 """The fields `first`, `standby`, `rate`, `second_rate` and `second_lag` of a contingent."""
@@ -122,3 +122,14 @@ def stop_flow(world: WorldRows, force: int, state: int) -> None:
     world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - coming)
     contingent.troops, deployment.troops = contingent.troops - coming, max(0.0, deployment.troops - coming)
     contingent.complete, contingent.unreported = max(today, contingent.arrives), 0.0
+
+
+@rule
+def extend_flow(
+    setting: SettingRows, flow: ContingentRow | FormationRow, today: int, sent: float, troops: float, lift: float
+) -> None:
+    """Let more troops follow those that have all arrived, after the usual notice. `lift` of them can come in `relief_days`."""
+    p = setting.parameters[0]
+    flow.first, flow.standby, flow.rate, flow.second_rate = sent, sent, lift / p.relief_days, 0.0
+    flow.notice = today + int(p.notice_of_others) - flow.arrives
+    flow.complete = today + int(p.notice_of_others) + 1 + int(ratio(troops, flow.rate))

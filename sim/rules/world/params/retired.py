@@ -23,5 +23,6 @@ UNUSED_PARAMETERS = (
     Parameter("fidelity_half_life", 10.0, 1.0, 100.0, "years", NO_EFFECT, RETIRED),
     Parameter("army_beaten", 0.1, 0.0, 1.0, "share", NO_EFFECT, RETIRED),
     Parameter("attack_skill", 1.0, 0.0, 2.0, "factor", NO_EFFECT, RETIRED),
+    Parameter("will_halted", 0.005, 0.0, 0.05, "a day", NO_EFFECT, RETIRED),
     *ONCE_SAMPLED,
 )

@@ -274,7 +274,6 @@ THEATRE_PARAMETERS: tuple[Parameter, ...] = (
     assumed("march_speed", 80.0, 10.0, 500.0, "km a day", "speed of troops that march behind their own line, on a front"),
     assumed("fortification", 1.0, 0.0, 3.0, "factor", "cover that full fortifications add, relative to the terrain's"),
     assumed("broken_power", 0.4, 0.0, 1.0, "share", "power that an army keeps on a front without any will"),
-    assumed("will_halted", 0.005, 0.0, 0.05, "a day", "will that an invader loses while it is halted short of its aim"),
     assumed("march_wear", 0.25, 0.0, 1.0, "share", "readiness that a march costs"),
     assumed("fight_losses", 0.0411, 0.0, 0.5, "a turn", "losses per unit of opposing power in an even fight", SEARCHED),
     assumed("skirmish_losses", 0.0693, 0.0, 1.0, "share", "share of those losses when there is no assault", SEARCHED),

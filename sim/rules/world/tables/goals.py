@@ -58,6 +58,8 @@ MAIN_FIGHT = Table(
         real("ground_lost", "share", "0..1", "the attacker's share of the ground at stake in the main fight, now or at its end"),
         real("ground_taken", "share", "0..1", "the largest share of that ground that the attacker has held on any day"),
         real("deaths", "persons", "0..", "the defender's soldiers and the civilians killed in the main fight"),
+        integer("judges_until", "0..", "if the game ends with this fight, the day on which it ends at the latest; else 0"),
+        integer("judged_on", "0..", "the day on which the fight's end has made those goals due; 0 before"),
         flag("has_gauges", "whether the game keeps every state's `outcomes`, as a what-if's does"),
     ),
 )

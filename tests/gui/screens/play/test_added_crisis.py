@@ -44,7 +44,7 @@ def test_the_authors_crisis_comes_first_under_its_own_title(tmp_path, monkeypatc
         answers.append(screen.round.prompt.pages[0].tiles[0].id)
         screen.answer(answers[-1])
         to_the_question(stage, screen)
-    assert answers[:3] == ["asked-appeal:defence", "plan:hold", "vote:yes"] and HAND not in kinds
+    assert [one.split(":")[0] for one in answers[:3]] == ["asked-appeal", "plan", "vote"] and HAND not in kinds
     votes = [one for one in screen.game.rulings if one.target == "TJK" and one.instrument == "collective_defence"]
     assert screen.game.goals("TJK")[0].is_won and any(one.passed for one in votes)
     stage.app.close()

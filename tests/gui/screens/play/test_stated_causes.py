@@ -107,7 +107,7 @@ def test_a_roll_call_does_not_state_a_later_grant_as_its_own_result(vetoed: Cris
     assert ("Later, on 16 September, Armenia gets", "Observers") in [block[:2] for block in roll_call_beat(vetoed).stage.tally]
 
 
-@pytest.mark.parametrize(("seed", "has_halted"), [(8, True), (5, False)])
+@pytest.mark.parametrize(("seed", "has_halted"), [(5, True), (8, False)])
 def test_an_ending_says_if_the_front_halted_before_help_arrived(seed: int, has_halted: bool) -> None:
     game = after_appeal("siberia-convoy", "SIB", "one-convoy", seed)
     brief = calendar_brief(game, CalendarReview(game, "SIB"), Settings())

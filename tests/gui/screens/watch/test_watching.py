@@ -200,6 +200,8 @@ def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(worl
     first, texts = screen.history, []
     screen.go_to(act := [one.is_minority_veto for one in first.episodes].index(True), OUTCOME)
     for key in ("return", "return", "return", "r", "return"):
+        if key == "r":  # past the rounds of its war
+            screen.go_to(screen.act, OUTCOME)
         stage.step(count=2)
         assert_readable(stage)
         texts.append(" ".join(stage.ui.texts()))

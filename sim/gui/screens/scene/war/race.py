@@ -64,6 +64,9 @@ def milestones_of(war: War, day: FightDay) -> Iterator[Milestone]:
         )
     if day.renewal < NEVER:
         yield Milestone(day.renewal, translate("Renewal vote"), "vote", "gold")
+    if day.wave is not None:
+        size = translate("{fewest:,.0f} to {most:,.0f}", fewest=day.wave.fewest, most=day.wave.most)
+        yield Milestone(day.wave.due, translate("Wave: {size}", size=size), "users", tone_of(war, words.CHALLENGER))
     yield from (one for one in war.milestones if one.is_expected or one.day < day.day)
 
 

@@ -1,0 +1,98 @@
+"""A player and a spectator see the rounds of a war: the next wave, a tired ally, the leaders' decisions, and the end."""
+
+from itertools import count
+
+import pytest
+from gui.scene import assert_readable, blank_maps, seated, skip_background_work, to_the_kind  # noqa: F401
+from rules.fights.test_own_help_told import write
+
+from sim.game.battles.fight_day import read_fight
+from sim.game.core.setup import Setup
+from sim.game.session import Game
+from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
+from sim.game.turns.table import Table
+from sim.game.watch.history import History
+from sim.gui.screens.watch.beats import DECISION, FIGHTING
+from sim.gui.screens.watch.programme import beats_of
+from sim.rules.orders.troop_orders import theatre_of
+from sim.rules.vocab import theatre as words
+from sim.scenario.models.bookmarks import ADDED_CRISIS
+
+pytestmark = pytest.mark.extended
+
+
+@pytest.fixture(scope="module")
+def invasion(tmp_path_factory):
+    return write(tmp_path_factory.mktemp("war"), "", "TJK", "AFG", 50_000)
+
+
+def questions(table):
+    """Ask for troops and fight on. Yield the plans of each question of the war."""
+    while (question := table.question) is not None:
+        if question.kind == PLAN:
+            yield table.schedule.wars.plans(question.turn)
+        wanted = ("asked-appeal:defence", "vote:yes", "plan:wait", "plan:hold", "plan:fall_back")
+        table.play(next(filter(question.move, wanted), PASS))
+
+
+def test_paying_a_tired_ally_makes_a_renewal_likelier_and_the_window_shows_who_wavers(invasion, monkeypatch):
+    tables = (Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS) for seed in range(1, 30))
+    tired = (war for table in tables for war in questions(table) if war.tired_ally >= 0)
+    war = next(war for war in tired if war.chance_of_renewal(war.plans[0]) > war.chance_of_renewal(war.plans[-1]) + 0.1)
+    assert (war.plans[0].kind, war.plans[-1].kind) == ("pay", "wait")
+    skip_background_work(monkeypatch)
+    stage, screen = seated(war.game)
+    to_the_kind(stage, screen, PLAN)
+    assert_readable(stage)
+    assert stage.has(f"{war.game.names.text('states', war.tired_ally)} wants out")
+    assert stage.has("Renewal vote")
+    assert stage.has("Dead")
+    stage.app.close()
+
+
+def test_a_player_sees_the_date_and_range_of_a_wave_but_not_its_size(invasion):
+    tables = (Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS) for seed in range(1, 10))
+    war = next(war for table in tables for war in questions(table) if war.point.kind == "wave")
+    invader, wave = war.game.space.world.theatre_sides[war.battle.slot, words.CHALLENGER], war.fight.wave
+    assert wave.fewest <= invader["called"] <= wave.most
+    assert wave.due == invader["called_on"]
+    assert not war.fight.sides["called"].any()
+
+
+def test_a_long_war_is_judged_at_its_end_and_keeps_asking_seldom(invasion):
+    for seed in count(1):
+        table = Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS)
+        days = [war.game.day for war in questions(table)]
+        if table.game.day > table.game.first_day + 150 or seed > 30:
+            break
+    game = table.game
+    assert game.first_day + 150 < game.day < game.last_day
+    assert theatre_of(game.space, game.space.world.main_fight["crisis"].item(0)) < 0
+    assert 2 <= len(days) <= 9
+
+
+def test_a_war_that_was_saved_while_a_wave_gathered_goes_on_alike(invasion, tmp_path):
+    games = (Game.start(invasion, seed, {"RUS": "person"}, bookmark=ADDED_CRISIS) for seed in range(1, 10))
+    for game in games:
+        game.advance(game.day + 10, answers=False)
+        serial = game.space.world.main_fight["crisis"].item(0)
+        if (slot := theatre_of(game.space, serial)) >= 0 and read_fight(game.space.world, game.setting, slot, serial).wave:
+            break
+    loaded = Table.load(Table(game).save(tmp_path / "war.article4")).game
+    for one in (game, loaded):
+        one.advance(one.day + 30, answers=False)
+    assert "wave arrived" in [event.kind for event in loaded.events]
+    assert loaded.events == game.events
+
+
+def test_a_spectator_sees_a_few_decisions_with_their_leaders_and_reasons(invasion):
+    cards = []
+    for history in (History(Setup(invasion, seed)) for seed in range(1, 4)):
+        act = next(act for act, one in enumerate(history.episodes) if one.serial in history.added)
+        beats = beats_of(history, act, "standard")
+        shown = [index for index, beat in enumerate(beats) if beat.name == DECISION]
+        assert len(shown) <= 3
+        assert all(beats[index - 1].name == FIGHTING or beats[index - 1].day == beats[index].day for index in shown)
+        cards += [beats[index].stage.card for index in shown]
+    assert all(card.face is not None for card in cards)
+    assert any("because" in card.text for card in cards)
