@@ -32,7 +32,11 @@ class Balance(NamedTuple):
     @property
     def cause(self) -> str:
         """The stronger side's largest advantage: "numbers", or the name of a factor."""
-        pairs, side = {"numbers": self.men, **self.factors}, self.stronger
+        return self.advantage_of(self.stronger)
+
+    def advantage_of(self, side: int) -> str:
+        """Return a side's largest advantage: "numbers", or the name of a factor."""
+        pairs = {"numbers": self.men, **self.factors}
         return max(pairs, key=lambda name: pairs[name][side] / pairs[name][1 - side])
 
 

@@ -24,6 +24,7 @@ from sim.rules.fights.front.rounds import largest_call_up
 from sim.rules.fights.front.staff import direct_troops
 from sim.rules.fights.turn import days_of
 from sim.rules.judgement.request import troops_to_seek
+from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.orders.edits import Refusal
 from sim.rules.orders.order import Order
 from sim.rules.orders.prices import open_crisis_index
@@ -92,18 +93,29 @@ class WarPlans:
 
     @cached_property
     def plans(self) -> tuple[Plan, ...]:
-        """The answers, each of which beats every other on some count. A single one leaves nothing to decide."""
+        """The answers, each of which beats every other on some count. A single one leaves nothing to decide.
+
+        An invaded state always chooses its first stand, if need be between the best answer and the next best.
+        """
         candidates = (
             self._staff_plans() if self.is_of_staff else self._party_plans() if self.battle.is_party else self._ally_plans()
         )
         plans: list[Plan] = []
-        for plan in filter(self._is_legal, candidates):
+        for plan in (legal := [*filter(self._is_legal, candidates)]):
             if all(self.beats(plan, other) for other in plans):
                 plans = [*(other for other in plans if self.beats(other, plan)), plan]
+        if len(plans) == 1 and self.point.kind == "opening" and self.battle.is_front and self.battle.side == words.HOLDER:
+            second = sorted((plan for plan in legal if plan not in plans), key=self._merit)[-1:]
+            return tuple(plan for plan in legal if plan in (*plans, *second))
         free = [plan for plan in plans if plan.kind == "wait"]
         if self.tired_ally >= 0 and free and all(plan.kind != "pay" for plan in plans):  # the ally would stay anyway
             return (*free,)
         return (*[plan for plan in plans if plan not in free][: MOST_PLANS - len(free)], *free)
+
+    @property
+    def request(self) -> OpenDecision | None:
+        """The `call`, if an answer takes it up. Otherwise every answer declines it, and the question is about something else."""
+        return self.call if any(plan.kind in ("pay", "appeal") for plan in self.plans) else None
 
     def beats(self, plan: Plan, other: Plan) -> bool:
         """Return whether a plan is noticeably better than another on any count: ground, power, lives, renewal or a price."""

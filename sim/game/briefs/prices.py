@@ -16,9 +16,15 @@ CURRENCIES = translatable({
 })  # fmt: skip
 
 
-def price_words(points: Mapping[str, float], language: str) -> str:
-    """Return the points that are lost in each of some `CURRENCIES`, such as "Office -6". A negative number is a gain."""
-    shown = ((translate(CURRENCIES[id], language), round(n)) for id, n in points.items())
+def price_words(points: Mapping[str, float], language: str, forecast: str = "") -> str:
+    """Return the points that are lost in each of some `CURRENCIES`, such as "Office -6". A negative number is a gain.
+
+    The currency `forecast` is not paid at once, and its number is only expected.
+    """
+    names = {id: translate(CURRENCIES[id], language) for id in points}
+    if forecast in names:
+        names[forecast] = translate("{currency} about", language, currency=names[forecast])
+    shown = ((names[id], round(n)) for id, n in points.items())
     return " · ".join(f"{name} {MINUS if n > 0 else '+'}{abs(n)}" for name, n in shown if n)
 
 

@@ -94,8 +94,9 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
         effects = odds, *effects[1:]
         notes.append(translate("Your ally answers a day later. If it pays, it depends more on you for good.", language))
     points = {goal.name: getattr(prospect, goal.name, 0.0) for goal in gauges_of(relief.game, str(relief.request.state))}
-    bill = price_words({id: points[id] for id in ("office", "trust") if id in points}, language)
+    bill = price_words({id: points[id] for id in ("office", "trust") if id in points}, language, forecast="office")
     if bill:  # the office is the price of the dead, and a narrow tile has room for two lines under it
+        notes.append(translate("The office is a forecast: it falls as your soldiers die.", language))
         effects, figures = (ground, effects[0]), (*figures, (translate("Dead", language), format_number(dead, language, 0)))
     return Caption(offer_title(relief, offer), ICONS.get(offer.id, "send"), effects, bill, figures=figures, note=" ".join(notes))
 

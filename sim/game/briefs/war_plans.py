@@ -129,9 +129,9 @@ class PlanWords:
         war, sides = self.war, self.fight.sides["state"].tolist()
         if war.is_of_staff:
             return -1
-        if war.call is not None and war.call.kind == "price":
+        if war.request is not None and war.request.kind == "price":
             rows = war.game.space.world.decisions
-            return int(rows["whom"][rows["serial"] == war.call.serial][0])
+            return int(rows["whom"][rows["serial"] == war.request.serial][0])
         other = sides[1 - war.battle.side] if war.point.kind in ("terms", "rejected") else sides[war.battle.side]
         return other if other >= 0 else war.battle.place
 
@@ -144,7 +144,7 @@ class PlanWords:
 
     def report(self, plan: Plan) -> str:
         """Return what the staff expects under a plan. News of help give the two armies only if nothing else can be said."""
-        race, decision = [*self._race(self.war.outlook(plan))], self.war.call
+        race, decision = [*self._race(self.war.outlook(plan))], self.war.request
         if decision is not None:
             template = CALLS[self._bargain if decision.kind == "price" else decision.kind]
             request = translate(template, self.language, n=rounded(decision.value), day=self._date(self.fight.renewal))
@@ -237,6 +237,7 @@ class PlanWords:
     def _headline(self) -> str:
         war = self.war
         kind = self.fight.answer if war.point.kind == "answer" else war.point.kind
+        kind = "fell" if war.call is not None and war.request is None else kind
         kind = self._bargain if kind == "price" else kind
         kind = "alone" if kind == "refused" and self.fight.help else kind
         kind = "appeal later" if kind == "appeal" and war.point.place < 0 else kind
@@ -349,7 +350,7 @@ class PlanWords:
         elif outlook.counts_all_dead:
             yield Effect(translate("About {n:,.0f} more people die", self.language, n=rounded(outlook.dead)))
         else:
-            yield Effect(translate("About {n:,.0f} of your soldiers die", self.language, n=rounded(outlook.dead)))
+            yield Effect(translate("About {n:,.0f} more of your soldiers die", self.language, n=rounded(outlook.dead)))
 
     def _terms(self, outlook: PlanOutlook) -> Effect:
         """Return the land that a peace would leave in the challenger's hands."""

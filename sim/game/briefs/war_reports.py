@@ -17,6 +17,8 @@ from sim.utils.language.translation import ENGLISH, translate
 
 CLEAR = 1.15
 """The least ratio of numbers, will or skill that counts as a cause."""
+OUTNUMBERED = 1.5
+"""The ratio of numbers from which an even battle needs an explanation."""
 ADVANTAGES = translatable({
     "numbers": "they have more troops", "skill": "they are better trained or rested", "will": "the other side's will is failing",
     "terrain": "the terrain favours them", "fortification": "they are fortified", "distance": "the attackers are overstretched",
@@ -108,6 +110,12 @@ def is_even(balance: Balance) -> bool:
 
 def balance_words(balance: Balance, language: str) -> str:
     """Return which side is the stronger at the main battle, and why."""
+    fewer = min((words.HOLDER, words.CHALLENGER), key=balance.men.__getitem__)
+    if is_even(balance) and balance.men[1 - fewer] >= OUTNUMBERED * balance.men[fewer]:
+        cause = translate(ADVANTAGES[balance.advantage_of(fewer)], language)
+        if fewer == words.HOLDER:
+            return translate("The defenders are fewer, but about as strong: {cause}.", language, cause=cause)
+        return translate("The attackers are fewer, but about as strong: {cause}.", language, cause=cause)
     if is_even(balance):
         return translate("The two sides are about evenly matched.", language)
     cause = translate(ADVANTAGES[balance.cause], language)

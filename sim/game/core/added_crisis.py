@@ -42,7 +42,7 @@ TEXTS = {
         "The worst was kept from {target}.", "The fight has cost {target} more than it could afford.",
     )),
     "office": translatable((
-        "Office", "Your standing at home. Call-ups, promises and a costly fight lower it.",
+        "Office", "Your standing at home. Call-ups and promises lower it, as does a defeat at home or a costly fight abroad.",
         "Your government has kept its standing.", "Your government has lost much of its standing.",
     )),
     "independence": translatable((

@@ -148,7 +148,7 @@ class Fight(NamedTuple):
 
     def simulate(
         self, lives: int = LIVES, fresh: int = 0, votes: Votes | None = None, verdict: int = FREE,
-        observe: Callable[[World, np.ndarray], None] | None = None,
+        observe: Callable[[World, np.ndarray], None] | None = None, answered: Callable[[World], None] | None = None,
     ) -> Rollouts:  # fmt: skip
         """Let the council answer and the fight run, without changing the world.
 
@@ -158,6 +158,7 @@ class Fight(NamedTuple):
             votes: Casts the votes on an open motion. The members' own judgement casts all others.
             verdict: How the council is made to vote on troops (`sim.rules.engine.council_days`).
             observe: Is given the world after each draw of the council's answer, and that draw's rows of `Rollouts.seen`.
+            answered: Is given that world earlier, before any vote on a renewal.
         """
         slot, crisis = theatre_of(self.space, self.serial), open_crisis_index(self.space, self.serial)
         known, first = self.space.world, self.first + fresh * SEEDS_APART
@@ -185,6 +186,8 @@ class Fight(NamedTuple):
                 found.seen[rows, [SEEN.index(name) for name in ("outcome", "kept", "security")]] = words.HELD_OUT, 1.0, 1.0
                 continue
             brief(world, self.setting, slot, crisis)
+            if answered is not None:
+                answered(world)
             renew_ahead(world, self.setting, crisis)
             if 0 < world.theatres["reacts_on"][slot] < NEVER:
                 found.reactions[rows] = world.theatres["withdraws"][slot], world.theatres["presses"][slot]

@@ -149,17 +149,25 @@ class Relief:
 
     def prospect(self, offer: Offer) -> Prospect:
         """Forecast an offer. All offers share their random numbers."""
-        game, draws = self.game, []
+        game, draws, trust = self.game, [], []
         fight = cast(Fight, Fight.of(game, self.crisis, str(self.request.state)))
         fight = fight._replace(space=fork_with_orders(fight.space, fight.setting, game.names, offer.orders))
         fight.space.world.positions["asked_alone"][open_crisis_index(game.space, self.crisis), self.state] = ASKED
-        seen = fight.simulate(observe=lambda world, rows: draws.append(self._price_in(world, rows))).seen
+        seen = fight.simulate(
+            observe=lambda world, rows: draws.append(self._price_in(world, rows)),
+            answered=lambda world: trust.append(self._trust_lost(world)),  # a renewal is another decision, with its own price
+        ).seen
         kept = float(seen[:, KEPT].mean())
         ground = 1.0 - kept if game.space.world.theatres["against"][self.slot] else kept
-        return Prospect(ground, *np.mean(draws, axis=0).tolist())
+        dead, cost, office = np.mean(draws, axis=0).tolist()
+        return Prospect(ground, dead, cost, office, float(np.mean(trust)))
 
-    def _price_in(self, world: World, seen: np.ndarray) -> tuple[float, float, float, float]:
-        """Return the last four fields of a `Prospect`, given some rollouts and the world from which they began."""
+    def _trust_lost(self, world: World) -> float:
+        pair = world.theatre_sides["state"][self.slot, words.HOLDER], self.state
+        return float(TRUST_OF_FAVOUR * (self.game.space.world.pairs["debt"][pair] - world.pairs["debt"][pair]))
+
+    def _price_in(self, world: World, seen: np.ndarray) -> tuple[float, float, float]:
+        """Return the dead, the cost and the office of a `Prospect`, given some rollouts and the world from which they began."""
         guests = world.formations[self.slot, GUESTS]
         is_sent, shares = guests["deployment"] == self.request.subject, 1.0 * (guests["owner"] == self.state)
         if not shares[is_sent].any():  # small contingents share a formation
@@ -167,12 +175,7 @@ class Relief:
             shares[pooled] = world.contingents["troops"][self.force, self.state] / guests["men"][pooled]
         lost = np.maximum(0.0, seen[:, GUESTS_LOST : GUESTS_LOST + len(guests)].mean(axis=0) - guests["lost"])
         paid = self.game.space.world.states["treasury"][self.state] - world.states["treasury"][self.state]
-        today, dead, host = (
-            self.game.space.world,
-            KILLED * float(lost @ shares),
-            world.theatre_sides["state"][self.slot, words.HOLDER],
-        )
+        today, dead = self.game.space.world, KILLED * float(lost @ shares)
         office = today.outcomes["office"][self.state] - world.outcomes["office"][self.state]
         office += call(cost_of_dead, world, self.game.setting, today.setbacks["fight_soldiers_lost"][self.state] + dead)
-        trust = TRUST_OF_FAVOUR * (today.pairs["debt"][host, self.state] - world.pairs["debt"][host, self.state])
-        return dead, max(0.0, float(paid)), float(office - today.outcomes["cost_of_war"][self.state]), float(trust)
+        return dead, max(0.0, float(paid)), float(office - today.outcomes["cost_of_war"][self.state])

@@ -12,7 +12,7 @@ def test_with_help_coming_a_retreat_pays_only_where_there_is_depth(world, has_de
     starts = [at_the_appeal(world, seed) for seed in range(1, 17)]
     held, left = (np.array([play(one, RIVALS[plan]) for one in starts]) for plan in ("always fighting forward", "falling back"))
     gains = (left - held)[held[:, 1] > 0, 0]
-    assert len(gains) >= 4 and (gains.mean() > 0) == has_depth
+    assert len(gains) >= 4 and (gains.mean() > 5) == has_depth  # about 0 points in Armenia, and 15 in Siberia
 
 
 def test_the_tutorial_asks_one_question_of_war():

@@ -67,6 +67,8 @@ def test_guards_are_missed_by_all_but_their_enemy_and_go_home_when_the_dispute_e
         if state["guarding"] > 0.2 and np.count_nonzero(world.disputes["first_guards"]) == 1:
             assert call(share_away, world, war.target, war.attacker) < call(share_away, world, war.target, -1) - 0.15, war
             live(run, 40)
+            while date.fromordinal(run.day).day != 2:  # an event may set the war effort until the month's count of the guards
+                live(run, 1)
             assert state["engaged"] >= state["guarding"] > 0.15, war
             world.disputes["until"][dispute] = run.day
             live(run, 32)

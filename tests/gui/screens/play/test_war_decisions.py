@@ -1,5 +1,7 @@
 """A turning point asks only what an order can change, and its report follows the orders that are in force."""
 
+from datetime import date
+
 import pytest
 from gui.screens.play.test_war_screen import invasion, to_plan  # noqa: F401
 
@@ -57,8 +59,8 @@ def test_the_staff_asks_once_and_a_government_with_its_portrait_asks_the_rest(in
 
 
 def test_ministers_give_an_answer_that_is_best_on_every_count_and_say_so(invasion):  # noqa: F811
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
-    assert not any(war.is_of_staff for war in wars(table))
-    (title, reason), *_ = table.schedule.wars.taken.values()
-    assert title.startswith(("Shift troops to", "Fall back on")) and reason.startswith("Your ministers decide")
-    assert next(one["option"] for one in table.game.past_orders if one["kind"] == "command") in ("fight_forward", "fall_back")
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 19, WINDOW_KINDS)
+    assert all(war.point.kind != "appeal" for war in wars(table))
+    ((_, day, _), (title, reason)), *_ = table.schedule.wars.taken.items()
+    assert title == "Appeal again" and reason.startswith("Your ministers decide")
+    assert any(one["kind"] == "command" and one["day"] == date.fromordinal(day).isoformat() for one in table.game.past_orders)

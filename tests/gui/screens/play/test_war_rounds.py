@@ -7,10 +7,13 @@ from gui.scene import assert_readable, blank_maps, seated, skip_background_work,
 from rules.fights.test_own_help_told import write
 
 from sim.game.battles.fight_day import read_fight
+from sim.game.battles.war_plans import UNCHANGED
+from sim.game.briefs.war_plans import PlanWords
 from sim.game.core.setup import Setup
 from sim.game.session import Game
 from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
 from sim.game.turns.table import Table
+from sim.game.view.relief import Relief
 from sim.game.watch.history import History
 from sim.gui.screens.watch.beats import DECISION, FIGHTING
 from sim.gui.screens.watch.programme import beats_of
@@ -48,6 +51,33 @@ def test_paying_a_tired_ally_makes_a_renewal_likelier_and_the_window_shows_who_w
     assert stage.has("Renewal vote")
     assert stage.has("Dead")
     stage.app.close()
+
+
+def test_an_invaded_state_chooses_its_first_stand_and_hears_only_offers_that_it_can_take(invasion):
+    declined = 0
+    for seed in (11, 12):
+        kinds = []
+        for war in questions(Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS)):
+            kinds.append(war.point.kind)
+            assert ("treaty" in PlanWords(war).report(UNCHANGED)) == any(plan.kind == "pay" for plan in war.plans)
+            declined += war.call is not None and war.request is None
+        assert kinds[0] == "opening"
+    assert declined > 0
+
+
+def test_sending_more_troops_costs_no_trust(tmp_path):
+    event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
+    (file := tmp_path / "war.yaml").write_text(
+        f"format: 7\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8"
+    )
+    table = Table.start(str(file), "RUS", ADDED_CRISIS, 103, WINDOW_KINDS)  # its own help, and a contingent on a second appeal
+    lost = []
+    while len(lost) < 2:
+        if table.question.move("send:all"):
+            relief = Relief(table.game, table.schedule.decision_of(table.question.turn))
+            lost.append(relief.prospect(relief.offers(may_refuse=False)[0]).trust)
+        table.play(next(filter(table.question.move, ("asked-deal:no", "vote:yes", "send:all")), PASS))
+    assert lost == pytest.approx([-16, 0], abs=0.1)
 
 
 def test_a_player_sees_the_date_and_range_of_a_wave_but_not_its_size(invasion):

@@ -7,9 +7,10 @@ import pytest
 from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_kind  # noqa: F401
 from gui.stage import Stage
 
+from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import Help
 from sim.game.briefs.dispatches import Dispatch, recap_of
-from sim.game.briefs.war_reports import battle_words, rounded
+from sim.game.briefs.war_reports import balance_words, battle_words, rounded
 from sim.game.core.setup import Setup
 from sim.game.session import Game
 from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
@@ -269,15 +270,21 @@ def test_a_price_is_what_the_next_morning_lacks():
 
 
 def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
-    table, asked = Table.start("siberia-convoy", "SIB", "one-convoy", 1, WINDOW_KINDS), []
-    while not table.question.move("appeal:none"):
+    table, asked = Table.start("armenia-2021", "ARM", "one-brigade", 7, WINDOW_KINDS), []
+    while not table.question.move("appeal:rapid_reaction_force"):
         table.play(PASS)
-    table.play("appeal:none")
+    table.play("appeal:rapid_reaction_force")
     while (question := to_plan(table)) is not None:
         move = next(filter(question.move, ("plan:offer", "plan:fall_back", "plan:hold", "plan:wait")))
         asked += [table.schedule.wars.plans(question.turn).point.kind, move]
         table.play(move)
     assert asked[asked.index("rejected") - 1] == asked[asked.index("rejected") + 1] == "plan:offer"
+
+
+def test_an_even_battle_between_unequal_numbers_is_explained():
+    unequal = Balance(0, (5_000.0, 20_000.0), {"skill": (1.0, 0.8), "fortification": (3.0, 1.0)}, words.CHALLENGER)
+    assert balance_words(unequal, "en") == "The defenders are fewer, but about as strong: they are fortified."
+    assert balance_words(unequal._replace(men=(5_000.0, 5_200.0), factors={}), "en") == "The two sides are about evenly matched."
 
 
 def test_a_second_shift_to_a_town_takes_nobody_out_of_it():
