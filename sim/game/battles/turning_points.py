@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from typing import Any, Literal, NamedTuple
 
 from sim.game.battles.battle import days_of_commands, pending_commands
-from sim.game.battles.calls import call_of
+from sim.game.battles.calls import call_of, is_declined_enough
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.core.standing_orders import given
 from sim.game.session import Game
@@ -33,6 +33,8 @@ class TurningPoint(NamedTuple):
 
     kind: Kind
     place: int = -1
+    is_repeated: bool = False
+    """Whether it only repeats a call that the seat keeps declining, so that ministers answer it."""
 
 
 def is_offered_terms(game: Game, serial: int, side: int) -> bool:
@@ -59,7 +61,9 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
     fight, side = read_fight(game.space.world, game.setting, slot, serial), side_of(game.space, slot, state)
     own = [one.row for one in fight.forces if one.row in commands_of(game.space, slot, state) and one.owner == state]
     if (decision := call_of(game, seat, serial)) is not None and not _is_lesson(game):
-        return TurningPoint("price" if decision.kind == "price" else "appeal", _most_valuable(fight, fight.lost - lost))
+        is_repeated = is_declined_enough(game, decision) and not _is_offer_new(game, seat, serial, since)
+        place = _most_valuable(fight, fight.lost - lost)
+        return TurningPoint("price" if decision.kind == "price" else "appeal", place, is_repeated)
     if side >= 0 and is_offered_terms(game, serial, side) and _is_offer_new(game, seat, serial, since):
         return TurningPoint("terms")
     if side < 0 and not own:

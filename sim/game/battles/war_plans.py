@@ -7,7 +7,7 @@ from typing import Literal, NamedTuple
 from sim.game.ai.appeal_preview import prospect
 from sim.game.ai.vote_prediction import Rehearsal
 from sim.game.battles.battle import battle_of
-from sim.game.battles.calls import call_of
+from sim.game.battles.calls import DECLINING, call_of
 from sim.game.battles.coalition import Coalition, read_coalition
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.plan_outlook import NOTICED, PlanOutlook
@@ -266,8 +266,10 @@ class WarPlans:
     def _party_plans(self) -> Iterator[Plan]:
         """Yield a government's answers: to go without, to pay abroad, to pay at home, and to make peace."""
         battle, decision, lead = self.battle, self.call, self.battle.order(TAKEN_OVER)
-        declined = () if decision is None else (answer_order(decision, "no" if decision.kind == "price" else "none"),)
+        declined = () if decision is None else (answer_order(decision, DECLINING[decision.kind]),)
         yield Plan("wait", -1, (*declined, lead))
+        if self.point.is_repeated:
+            return
         terms = Plan("accept" if self._is_offered else "offer", -1, (*declined, lead, battle.order("talks")))
         if self._is_offered and self.tired_ally < 0:
             yield terms

@@ -140,6 +140,8 @@ class PlanWords:
         title = self.title(plan)
         if self.war.call is not None and plan.kind == "wait":
             title = translate("No price is paid" if self.war.call.kind == "price" else "No second appeal", self.language)
+        if self.war.point.is_repeated:
+            return title, translate("Your ministers decide: you have just declined this twice.", self.language)
         return title, translate("Your ministers decide: no other answer would gain anything.", self.language)
 
     def report(self, plan: Plan) -> str:

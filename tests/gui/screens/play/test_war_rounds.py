@@ -65,6 +65,15 @@ def test_an_invaded_state_chooses_its_first_stand_and_hears_only_offers_that_it_
     assert declined > 0
 
 
+def test_ministers_decline_what_the_player_has_just_declined_twice(invasion):
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    while question := table.question:  # it never appeals, so the patron names a price at each lost town
+        table.play(next(filter(question.move, ("asked-appeal:none", "plan:wait", "plan:hold", "plan:fall_back")), PASS))
+    assert any("declined this twice" in reason for _, reason in table.schedule.wars.taken.values())
+    assert all(entry["option"] == "no" for entry in table.game.past_orders if entry["kind"] == "price")
+    assert table.game.space.world.outcomes["independence"][table.game.names.state("TJK")] == 70
+
+
 def test_sending_more_troops_costs_no_trust(tmp_path):
     event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
     (file := tmp_path / "war.yaml").write_text(
