@@ -1,6 +1,7 @@
 """The moments of a fight at which its government is asked for a decision."""
 
 from collections.abc import Iterable
+from datetime import timedelta
 from typing import Any, Literal, NamedTuple
 
 from sim.game.battles.battle import days_of_commands, pending_commands
@@ -66,7 +67,7 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         return TurningPoint("price" if decision.kind == "price" else "appeal", place, is_repeated)
     if side >= 0 and is_offered_terms(game, serial, side) and _is_offer_new(game, seat, serial, since):
         return TurningPoint("terms")
-    if side < 0 and not own:
+    if side < 0 and (not own or _has_just_chosen(game, seat, serial)):
         return None
     if since == 0 and side >= 0:
         return TurningPoint("opening")
@@ -86,6 +87,13 @@ def turning_point(game: Game, seat: str, serial: int, since: int, lost: frozense
         if is_answered and not fight.theatre["offer"] and (news is None or news.kind in ("besieged", "lull")):
             return TurningPoint("rejected")
     return news
+
+
+def _has_just_chosen(game: Game, seat: str, serial: int) -> bool:
+    """Return whether a patron has decided on its own help within the last week."""
+    choice, since = (seat, "own_help", serial), (game.today - timedelta(WEEK)).isoformat()
+    recent = (entry for entry in game.past_orders if entry["day"] > since)
+    return any(tuple(map(entry.get, ("state", "kind", "subject"))) == choice for entry in recent)
 
 
 def _is_lesson(game: Game) -> bool:

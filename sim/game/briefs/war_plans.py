@@ -10,6 +10,7 @@ from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
 from sim.game.briefs import wording
 from sim.game.briefs.prices import price_words
 from sim.game.briefs.records import Brief, Caption, Effect
+from sim.game.briefs.votes import SURE
 from sim.game.briefs.war_reports import in_sentence, rounded
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.fights import Fights
@@ -32,6 +33,7 @@ HEADLINES = translatable({
     "rejected": "They reject your offer", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
     "alone": "Help comes without the council", "enemy alone": "Their allies are coming", "price": "Troops, at a price",
     "staying": "They stay, at a price", "tired": "{state} wants out", "wave": "A new wave is coming",
+    "tiring": "{state} is tiring",
     "caveat": "An attack, at a price", "appeal": "{place} has fallen", "appeal later": "The council may hear you again",
 })  # fmt: skip
 TITLES = translatable({
@@ -244,7 +246,11 @@ class PlanWords:
         kind = "alone" if kind == "refused" and self.fight.help else kind
         kind = "appeal later" if kind == "appeal" and war.point.place < 0 else kind
         if kind == "tired":
-            return translate(HEADLINES[kind], self.language, state=war.game.names.text("states", war.tired_ally))
+            unpaid = war.coalition(war.plans[-1])
+            is_firm = unpaid is not None and any(one.state == war.tired_ally and one.yes >= SURE for one in unpaid.allies)
+            return translate(
+                HEADLINES["tiring" if is_firm else kind], self.language, state=war.game.names.text("states", war.tired_ally)
+            )
         role = "enemy" if self.field.is_challenger else ""
         template = HEADLINES.get(f"{role} {kind}") or HEADLINES.get(kind)
         if template is None or ("{place}" in template and war.point.place < 0):
@@ -312,6 +318,9 @@ class PlanWords:
         return [first, *(place for place in others[:1] if stakes[place] > 0.0)]
 
     def _fate(self, outlook: PlanOutlook, place: int) -> Effect:
+        if self.fight.is_front and place not in self.fight.lost and outlook.ousted > 0.5 > outlook.falls[place]:
+            text = self._fill(translatable("The war ends before {place} falls"), place)  # it is not saved: the government is lost
+            return Effect(text, "good" if self.field.is_challenger else "bad")
         odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
         if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) > FAR_OFF:
             return odds

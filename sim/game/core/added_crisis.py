@@ -39,7 +39,7 @@ CONDITIONS = {
 TEXTS = {
     "security": translatable((
         "Security", "How little land and life the fight costs {target}. Land that is won back counts half.",
-        "The worst was kept from {target}.", "The fight has cost {target} more than it could afford.",
+        "The fight has not broken {target}.", "The fight has cost {target} more than it could afford.",
     )),
     "office": translatable((
         "Office", "Your standing at home. Call-ups and promises lower it, as does a defeat at home or a costly fight abroad.",

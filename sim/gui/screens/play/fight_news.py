@@ -14,6 +14,7 @@ from sim.gui.screens.watch.beats import DEPLOYMENT, OUTCOME, Beat
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat, held_words, mornings_of
 from sim.narration.names import sentence_case
+from sim.rules.vocab.calendar import WEEK
 from sim.rules.vocab.theatre import RUNNING
 
 
@@ -54,10 +55,13 @@ class FightNews:
             asked: The serial of the crisis that today's question or closing account is about, or 0.
         """
         shown, result = dict.fromkeys(self.seats, since), []
-        for beat in (*beats, None):
+        for index, beat in enumerate((*beats, None)):
             crisis, day = (asked, story.last_day) if beat is None else (beat.crisis, beat.day + (beat.name == OUTCOME))
             if crisis in shown and beat is not None and beat.name == DEPLOYMENT:
                 continue  # the fight shows who is coming
+            if crisis and crisis not in shown:  # another crisis interrupts the fight that is shown next, in order of date
+                following = next((one.crisis for one in beats[index:] if one.crisis in shown), asked)
+                crisis = following if day > shown.get(following, day) + WEEK else crisis
             if crisis in shown:
                 result += self._fighting(story, crisis, shown[crisis], day, palette)
                 shown[crisis] = max(day, shown[crisis])

@@ -2,8 +2,9 @@
 
 from itertools import count
 
+import numpy as np
 import pytest
-from gui.scene import assert_readable, blank_maps, seated, skip_background_work, to_the_kind  # noqa: F401
+from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_kind  # noqa: F401
 from rules.fights.test_own_help_told import write
 
 from sim.game.battles.fight_day import read_fight
@@ -74,12 +75,35 @@ def test_ministers_decline_what_the_player_has_just_declined_twice(invasion):
     assert table.game.space.world.outcomes["independence"][table.game.names.state("TJK")] == 70
 
 
-def test_sending_more_troops_costs_no_trust(tmp_path):
+@pytest.fixture(scope="module")
+def in_2023(tmp_path_factory):
     event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
-    (file := tmp_path / "war.yaml").write_text(
+    (file := tmp_path_factory.mktemp("war") / "war.yaml").write_text(
         f"format: 7\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8"
     )
-    table = Table.start(str(file), "RUS", ADDED_CRISIS, 103, WINDOW_KINDS)  # its own help, and a contingent on a second appeal
+    return str(file)
+
+
+def test_an_ally_in_a_long_war_is_told_its_days_in_order_and_is_not_asked_the_same_twice(in_2023, monkeypatch):
+    skip_background_work(monkeypatch)
+    stage, screen = seated(Game.start(in_2023, 203, {"RUS": "person"}, bookmark=ADDED_CRISIS))
+    rounds, chosen, fates = {}, 0, set()
+    for prompt in prompts(stage, screen, check=lambda stage: rounds.setdefault(id(screen.round), screen.round)):
+        if prompt.question.kind == PLAN:
+            assert screen.game.day >= chosen + 7
+            fates |= {effect.text for effect in prompt.question.briefs[0].captions["plan:home"].effects}
+        move = next(filter(prompt.question.move, ("asked-deal:no", "vote:yes", "send:all", "own_help:yes", "plan:stay")), PASS)
+        chosen = screen.game.day if move == "own_help:yes" else chosen
+        screen.answer(move)
+    beats = [beat for one in rounds.values() for beat in one.beats]
+    days = [one.day for beat in beats for one in (beat.stage.war.days if beat.name == FIGHTING else [beat])]
+    assert chosen and len({beat.crisis for beat in beats} - {0}) > 1 and (np.diff(days) >= -7).all()
+    assert not {"Panj probably holds", "The government almost surely falls"} <= fates
+    stage.app.close()
+
+
+def test_sending_more_troops_costs_no_trust(in_2023):
+    table = Table.start(in_2023, "RUS", ADDED_CRISIS, 103, WINDOW_KINDS)  # its own help, and a contingent on a second appeal
     lost = []
     while len(lost) < 2:
         if table.question.move("send:all"):
