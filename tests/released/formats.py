@@ -157,10 +157,14 @@ def results_format():
 
 def order_log_format():
     from sim.rules.orders import card_actions, order_log
+    from sim.rules.orders.initiatives import OPTIONS
+    from sim.rules.vocab.kinds import DECISION_KINDS
 
     lines = value_lines(json.loads(order_log.Orders("digest").to_json()), "log")
     lines |= value_lines(card_actions.Act("", "", "", "").entry("2000-01-01"), "card entry")
     lines |= {f"order entry: {key}" for key in order_log.ORDER_KEYS} | {f"edit entry: {key}" for key in order_log.EDIT_KEYS}
+    lines |= {f"order {DECISION_KINDS[kind]}: {option}" for kind, options in OPTIONS.items() for option in options}
+    lines |= {f"card result: {result}" for result in (*card_actions.RESULTS, *card_actions.UNPAID)}
     return order_log.FORMAT, lines
 
 

@@ -24,6 +24,12 @@ SEEDED = {
     "packed scenario": ("sim/scenario/reader/zip_archive.py", r'"\.webp"', r'\g<0>, ".seeded"'),
     "results": ("sim/experiments/batch/request.py", r'"series": self\.series,', r'\g<0> "seeded": 0,'),
     "order log": ("sim/rules/orders/card_actions.py", r"(?m)^    trust_change: float = 0\.0$", r"\g<0>\n    seeded: float = 0.0"),
+    "order log, by an option": ("sim/rules/vocab/theatre.py", r'"fight_forward", "fall_back",\n', r'\g<0>    "seeded",\n'),
+    "order log, by a kind": (
+        "sim/rules/orders/initiatives.py",
+        r"(?m)^    kinds\.ASSIGN: .*$",
+        r'\g<0> kinds.EDIT: ("seeded",),',
+    ),
     "settings": ("sim/gui/settings.py", r"(?m)^    last_save: ", r"    seeded: int = 0\n\g<0>"),
     "forecast": ("sim/experiments/forecast/tables.py", r'"caveat":', '"seeded":'),
     "benchmark": ("sim/seats/benchmark/results.py", r"(?m)^    source: str$", r"\g<0>\n    seeded: int = 0"),
