@@ -70,7 +70,8 @@ class Sources(NamedTuple):
         for name, main in self.parents:
             with suppress(ScenarioError):
                 files.append(str(find_parent(name, Path(main))))
-        places = [(replace_cache_paths(file), os.path.realpath(file)) for file in files]
+        real_folder = cache(os.path.realpath)  # most files share a few folders
+        places = [(replace_cache_paths(file), _real_path(file, real_folder)) for file in files]
         digest = hashlib.sha256(ascii(places).encode())
         for file in dict.fromkeys(files):
             digest.update(_digest_of_file(file))
@@ -111,7 +112,8 @@ def cached_result(
     """
     names = (str(main), os.path.realpath(main), arguments)
     key = hashlib.sha256(_program_digest(text_folders()) + ascii(names).encode()).hexdigest()
-    entry = _from_memory((str(main), key)) or _from_disk(key, adapters)
+    entry = _from_memory((str(main), key))
+    entry, is_edited = (entry, False) if entry is not None else _from_disk(key, adapters)
     if entry is not None:
         repeat_warnings(entry.warnings)
     else:
@@ -122,7 +124,7 @@ def cached_result(
             entry = Entry(sources, digest, warnings, compute())
         if not is_reusable(entry.result) or watched.have_changed() or sources.digest() != digest:
             return entry.result
-        _write(key, entry, adapters)
+        _write(key, entry, adapters, is_edited)
     for file in entry.sources.files:
         note_input(file)
     with _lock:
@@ -152,34 +154,44 @@ def _from_memory(name: tuple[str, str]) -> Entry | None:
     return entry if entry is not None and entry.sources.digest() == entry.digest else None
 
 
-def _from_disk(key: str, adapters: Mapping[type, Adapter]) -> Entry | None:
-    """Return the entry on disk if it is whole and current."""
+def _from_disk(key: str, adapters: Mapping[type, Adapter]) -> tuple[Entry | None, bool]:
+    """Return the entry on disk if it is whole and current, and whether its files have changed since their last use."""
     content = read_checksummed(usable_folder(FOLDER) / key)
     if content is None:
-        return None
+        return None, False
     try:
         stored_key, listed, digest, warnings, result = marshal.loads(content)
         del content  # it is as large as the result
         sources = Sources(*listed)
         if stored_key != key or sources.digest() != digest:
-            return None
-        return Entry(sources, digest, warnings, from_plain_data(result, adapters))
+            return None, stored_key == key
+        return None if result is None else Entry(sources, digest, warnings, from_plain_data(result, adapters)), False
     except (EOFError, ValueError, TypeError, ScenarioError):  # another program wrote it, or a file has just changed
-        return None
+        return None, False
 
 
-def _write(key: str, entry: Entry, adapters: Mapping[type, Adapter]) -> None:
-    """Store an entry on disk, if there is room."""
+def _write(key: str, entry: Entry, adapters: Mapping[type, Adapter], is_edited: bool) -> None:
+    """Store an entry on disk, if there is room.
+
+    A scenario that has just been edited is likely to be edited again before its next use, and storing it takes a third as long as
+    checking it. So only its digest is stored, and the result follows once the same files are used again.
+    """
     if key not in _written and len(_written) >= WRITES_PER_PROCESS:
         return
     _written.add(key)
     path = usable_folder(FOLDER) / key
     try:
-        result = to_plain_data(entry.result, adapters)
+        result = None if is_edited else to_plain_data(entry.result, adapters)
     except (TypeError, RecursionError):  # a scenario that cannot be stored is still valid
         return
     if write_checksummed(path, marshal.dumps((key, tuple(entry.sources), entry.digest, entry.warnings, result))):
         prune_oldest(path.parent, ON_DISK)
+
+
+def _real_path(file: str, real_folder: Callable[[str], str]) -> str:
+    """Return the path of a file without symbolic links, given a function that does so for a folder."""
+    folder, name = os.path.split(file)
+    return os.path.realpath(file) if os.path.islink(file) else os.path.join(real_folder(folder), name)
 
 
 def _digest_of_file(file: str) -> bytes:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 from sim.scenario.errors import ScenarioError
-from sim.scenario.reader.attachments import attached_files
+from sim.scenario.reader.attachments import attached_files, may_attach
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import catalogue_files
 from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, can_be_a_name, find, find_parent, path_named
@@ -80,7 +80,7 @@ class WatchedFiles:
         for file in (main, *filter(self._stamps.get, included)):
             with suppress(ScenarioError):
                 # A copy of the data, because the document would hold on to its own.
-                if (texts := read(file).texts) and isinstance(part := marshal.loads(texts), dict):
+                if (texts := read(file).texts) and may_attach(texts) and isinstance(part := marshal.loads(texts), dict):
                     self._add(*attached_files(part, main.parent))
         for name in _names(data.get("extends")):
             self.parents.append((name, str(main)))

@@ -132,6 +132,26 @@ def test_a_change_is_noticed_even_with_the_same_size_and_time(mod, name, text):
     assert load(mod).scenario != before
 
 
+def test_an_edited_scenario_is_stored_once_it_is_used_again(mod, stored, checked):
+    load(mod)
+    write("mod/more.yaml", "states: {BET: {stability: 0.2}}\n")
+    sizes = []
+    for _ in range(3):
+        assert load(mod).written.value(("states", "BET", "stability")) == 0.2
+        sizes.append(sum(entry.stat().st_size for entry in stored.iterdir()))
+    assert len(checked) == 3 and 2 * sizes[0] < sizes[1] == sizes[2]
+
+
+def test_a_folder_that_is_linked_elsewhere_is_noticed(mod):
+    Path("link").symlink_to(mod)
+    load("link")
+    shutil.copytree(mod, "other")
+    write("other/more.yaml", "states: {BET: {stability: 0.3}}\n")
+    Path("link").unlink()
+    Path("link").symlink_to("other")
+    assert load("link").written.value(("states", "BET", "stability")) == 0.3
+
+
 def test_a_second_installed_parent_is_noticed(mod):
     load(mod)
     write("home/scenarios/copy.yaml", base(1))

@@ -56,7 +56,7 @@ def _line(cells: Sequence[str], widths: Sequence[int], block: Block) -> str:
 
 def width(text: str) -> int:
     """Return the display width of a text in terminal columns."""
-    return sum(2 if unicodedata.east_asian_width(letter) in "WF" else 1 for letter in text)
+    return len(text) if text.isascii() else sum(2 if unicodedata.east_asian_width(letter) in "WF" else 1 for letter in text)
 
 
 def as_csv(block: Block) -> str:

@@ -71,6 +71,11 @@ def embed_borders(
         yield from faults
 
 
+def may_attach(marshalled: bytes) -> bool:
+    """Return False if marshalled scenario data has none of the keys that name a file. That is much faster than searching it."""
+    return b"picture" in marshalled or b"scene" in marshalled or b"borders" in marshalled
+
+
 def attached_files(data: dict[str, Any], folder: Path) -> list[Path]:
     """Return the files within a scenario's folder that its data names, whether or not they exist."""
     names = (PureWindowsPath(holder[path[-1]]) for path, holder in (*_named_borders(data), *_named_pictures(data)))

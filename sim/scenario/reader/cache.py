@@ -16,7 +16,7 @@ from threading import Lock
 
 from sim.scenario.reader import document, strict_yaml, text_files, yaml_scalars, yaml_syntax, yaml_tree
 from sim.scenario.reader.document import Document, FileDocument, PackedDocument
-from sim.scenario.reader.strict_yaml import read_text
+from sim.scenario.reader.strict_yaml import read_text, read_tolerantly
 from sim.scenario.reader.text_files import bytes_of, decoded
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
 
@@ -53,6 +53,17 @@ def read(path: str | os.PathLike[str]) -> Document:
         document = FileDocument(name, content, PackedDocument(*marshal.loads(packed)))
     _remember((name, digest), document)
     return document
+
+
+def parse_record(name: str, content: bytes) -> Document:
+    """Return the document in a historical record, which `strict_yaml.read_tolerantly` parses. Raises ScenarioError."""
+
+    def parse() -> bytes:
+        parsed = read_tolerantly(decoded(content, name), name)
+        return marshal.dumps((parsed.content, tuple(parsed.packed)))
+
+    text, packed = marshal.loads(stored_on_disk(b"record\0" + content, parse))
+    return FileDocument(name, text, PackedDocument(*packed))
 
 
 def _folder() -> Path:

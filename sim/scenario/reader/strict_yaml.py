@@ -37,14 +37,12 @@ def read_text(text: str, name: str) -> FileDocument:
     return _parsed(text, name, _events)
 
 
-def read_tolerantly(path: str | os.PathLike[str]) -> FileDocument:
-    """Like `read`, but also accept the harmless parts of YAML 1.1, for files that releases read with a plain YAML reader.
+def read_tolerantly(text: str, name: str) -> FileDocument:
+    """Like `read_text`, but also accept the harmless parts of YAML 1.1, for files that releases read with a plain YAML reader.
 
     These are the `%YAML` directive, the standard tags, Unicode line separators, and `.nan` and `.inf`, which become text.
     """
-    name = os.fspath(path)
-    text = re.sub("[\x85\u2028\u2029]", " ", decoded(bytes_of(Path(path), name), name))
-    return _parsed(text, name, _tolerant_events)
+    return _parsed(re.sub("[\x85\u2028\u2029]", " ", text), name, _tolerant_events)
 
 
 def _parsed(text: str, name: str, events: Callable[[str], Iterator[Any]]) -> FileDocument:

@@ -37,14 +37,14 @@ def history_with(world: str, further: tuple[Occasion, ...]) -> tuple[Occasion, .
 
 def record_with_owner(world: str) -> tuple[Path, str] | None:
     """Return a scenario's record and the main file of the scenario that has it, which may be a parent; None without a record."""
-    from sim.scenario.merging.extends import read_with_parents  # deferred: a cached start needs none of it
+    from sim.scenario.merging.extends import ReadContext, read_with_parents  # deferred: a cached start needs none of it
+    from sim.scenario.reader.merged_source import included_files
 
-    _, layers = read_with_parents(find(world))
-    for layer in reversed(layers):
-        files = [Path(document.place(()).file) for document, _ in layer.written.origins.values()]
-        for folder in dict.fromkeys(file.parent for file in files):
+    _, layers = read_with_parents(find(world), ReadContext(lambda section: False))
+    for main in (layer.file for layer in reversed(layers) if layer.file is not None):
+        for folder in dict.fromkeys(file.parent for file in (main, *included_files(main))):
             if (folder / RECORD).is_file():
-                return folder / RECORD, str(Path(layer.written.origins[()][0].place(()).file).absolute())
+                return folder / RECORD, str(main.absolute())
     return None
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, TypeVar, get_args, get_origin
 
@@ -10,9 +11,9 @@ from pydantic import ValidationError
 from sim.scenario.errors import Diagnostic, ScenarioError, nearest, quote
 from sim.scenario.models.introspection import describe_value
 from sim.scenario.reader.amount_suggestions import cut_number
+from sim.scenario.reader.cache import parse_record
 from sim.scenario.reader.document import Document, KeyPath
-from sim.scenario.reader.strict_yaml import read_tolerantly
-from sim.scenario.reader.text_files import MAX_FAULTS
+from sim.scenario.reader.text_files import MAX_FAULTS, bytes_of
 from sim.scenario.record.record_schema import NOTES, Entry
 from sim.scenario.record.record_values import folded, misspelling_of
 from sim.utils.input_warnings import warn_about_input
@@ -77,7 +78,7 @@ def read_record(file: Path, schema: type[Model]) -> tuple[Model, RecordSource, l
     """Read and validate a record.
 
     Returns:
-        The record, its source, and diagnostics for the caller to add to and pass to `report`.
+        The record, its source, and diagnostics for the caller to add to and pass to `report`. The first two are shared.
 
     Raises:
         RecordError: The file is not YAML, or does not match the schema.
@@ -85,9 +86,15 @@ def read_record(file: Path, schema: type[Model]) -> tuple[Model, RecordSource, l
     """
     file.open("rb").close()  # the scenario reader would turn the OSError into a diagnostic
     try:
-        source = RecordSource(read_tolerantly(file))
+        record, source, faults = _validated(str(file), bytes_of(file, str(file)), schema)
     except ScenarioError as error:
         raise error_of(error.faults) from None
+    return record, source, [*faults]
+
+
+@lru_cache(maxsize=2)  # a batch with a late start reads its record twice
+def _validated(name: str, content: bytes, schema: type[Model]) -> tuple[Model, RecordSource, list[Diagnostic]]:
+    source = RecordSource(parse_record(name, content))
     keys = [*_unknown_keys(source, schema)]
     faults = [fault for fault, _ in keys] + [*_repeated_ids(source)]
     try:

@@ -92,7 +92,7 @@ CrisisKind = Annotated[str, *_labels((*kinds.CRISIS_KINDS[1:], "threat"))]
 class Entry(BaseModel):
     """A mapping in a record. An optional key with an empty value counts as omitted."""
 
-    model_config = ConfigDict(extra="allow", frozen=True)
+    model_config = ConfigDict(extra="allow", frozen=True, defer_build=True)
 
     NOTE_KEYS: ClassVar[tuple[str, ...]] = ()
     """Keys for readers that are expected here, besides `NOTES`."""

@@ -181,6 +181,7 @@ def _labels(rings: Rings, called: Mapping[str, str], taken: np.ndarray) -> Itera
     for state, name in called.items():
         if name and (is_own := is_free & is_inside(grid, rings[state])).any():
             scaled = grid / (LETTER * len(name) / 2.0, 14.0)
-            room = np.array([np.abs(scaled[~is_own] - point).max(axis=1).min() for point in scaled[is_own]])
+            east, south = scaled[~is_own].T.copy()
+            room = np.array([np.maximum(np.abs(east - x), np.abs(south - y)).min() for x, y in scaled[is_own]])
             if room.max() >= 1.0:
                 yield {"name": name, "at": _rounded(grid[is_own][room.round(6).argmax()])}
