@@ -34,11 +34,18 @@ nav:
       - mods.md
   - Understand:
       - model.md
+      - decisions.md
+      - wars.md
+      - living-history.md
       - glossary.md
       - validation.md
       - majority-voting.md
+      - game-balance.md
+      - performance.md
   - Reference:
       - scenarios/README.md
+      - reference/game.md
+      - equations.md
       - reference/cli.md
       - reference/python-api.md
       - reference/scenario-format.md

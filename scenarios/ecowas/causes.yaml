@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Living history (docs/model.md#living-history): the governments of January 1990, and which recorded events depend on their
+# Living history (docs/living-history.md): the governments of January 1990, and which recorded events depend on their
 # causes.
 # Leaders, regimes, calendars and the lists under `explains` are model-labelled. There are no patrons: the region's states did not
 # choose between two.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Living history (docs/model.md#living-history): the governments of May 1992, and which recorded events depend on their
+# Living history (docs/living-history.md): the governments of May 1992, and which recorded events depend on their
 # causes.
 # Regime types follow REIGN (Bell, after Geddes, Wright and Frantz), and years of birth Archigos (Goemans, Gleditsch and Chiozza).
 # Those of Afghanistan, the United States and Serbia, the orientations and the lists under `explains` are model-labelled

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Living history (docs/model.md#living-history): the governments of February 2022, and which recorded events depend on their
+# Living history (docs/living-history.md): the governments of February 2022, and which recorded events depend on their
 # causes.
 # Leaders, regimes, calendars and orientations are model-labelled. The patrons are the real timeline's.
 # After a change of the crises, disputes or series, run the command at the top of reference.yaml.

@@ -33,6 +33,7 @@ BLOCK = re.compile(r"^<!-- figures: ([\w-]+) -->\n(.*?)^<!-- end of figures -->$
 VERSION = re.compile(r"^Version (\d[\w.]*), ", re.MULTILINE)
 
 VALIDATION, STUDY = "docs/validation.md", "docs/majority-voting.md"
+BALANCE, PERFORMANCE = "docs/game-balance.md", "docs/performance.md"
 STORIES = (
     "ballot-2010", "karabakh-2020-article-4", "karabakh-settled-1997", "nato-georgia-armenia", "no-maidan-2014",
     "no-renewal-1999", "preserved-ussr", "preserved-ussr-federation", "ecowas", "fourteen-votes", "nato",
@@ -90,17 +91,17 @@ GROUPS = {
     "scenarios": Group("scenario_results:measure_results", scenario_pages("results", STORIES)),
     "present": Group("scenario_results:measure_present", scenario_pages("forecast", ["present"])),
     "endings": Group("campaigns:measure_endings", scenario_pages("endings", WORLDS)),
-    "chapters": Group("chapters:measure_chapters", {"chapters": VALIDATION}),
-    "war-skill": Group("war_skill:measure_war_skill", {"war-skill": VALIDATION}),
+    "chapters": Group("chapters:measure_chapters", {"chapters": BALANCE}),
+    "war-skill": Group("war_skill:measure_war_skill", {"war-skill": BALANCE}),
     "council-in-war": Group("council_in_war:measure_council_in_war", {"council-in-war": VALIDATION}),
-    "war-questions": Group("war_questions:measure_war_questions", {"war-questions": VALIDATION}),
+    "war-questions": Group("war_questions:measure_war_questions", {"war-questions": BALANCE}),
     "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/programs.md"}),
     "speed": Group(
-        "speed:measure_speed", {"headline-speed": "README.md", "runs": VALIDATION, "batches": VALIDATION}, is_timed=True
+        "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": PERFORMANCE}, is_timed=True
     ),
-    "play-speed": Group("play_speed:measure_play_speed", {"play-speed": VALIDATION}, is_timed=True),
-    "compiling": Group("compiling:measure_compiling", {"compiling": VALIDATION}, is_timed=True),
-    "frames": Group("frames:measure_frames", {"frames": VALIDATION}, is_timed=True),  # last: it tunes the garbage collector
+    "play-speed": Group("play_speed:measure_play_speed", {"play-speed": PERFORMANCE}, is_timed=True),
+    "compiling": Group("compiling:measure_compiling", {"compiling": PERFORMANCE}, is_timed=True),
+    "frames": Group("frames:measure_frames", {"frames": PERFORMANCE}, is_timed=True),  # last: it tunes the garbage collector
 }
 
 

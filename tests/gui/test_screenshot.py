@@ -52,7 +52,7 @@ def test_every_place_is_drawn(place, tmp_path, monkeypatch):
 
 
 def test_the_page_on_the_game_names_every_panel():
-    page = (Path(__file__).parents[2] / "docs" / "play.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[2] / "docs" / "reference" / "game.md").read_text(encoding="utf-8")
     part = page[page.index("<!-- panels -->") : page.index("<!-- end of panels -->")]
     named = {word.strip("`,. ") for word in part.split() if word.startswith("`")}
     assert named == set(screenshot.PLACES)

@@ -1,32 +1,45 @@
-"""Read sections of `docs/model.md` for use in another Markdown document. An installed package has a copy of the page."""
+"""Read the manual's pages on the model for use in another Markdown document. An installed package has a copy of them."""
 
 import re
 
 from sim.utils.asset_paths import MissingAssetsError, asset_folder
 
-LEFT_OUT = re.compile(r"<!-- equations: \w+ -->\n\n|<!-- manual only -->\n\n.*?\n\n", re.DOTALL)
+OVERVIEW, *SUBMODELS = PAGES = ("model.md", "decisions.md", "wars.md", "living-history.md", "equations.md")
+LEFT_OUT = re.compile(r"<!-- equations: \w+ -->\n\n|<!-- manual only -->\n\n.*?(?:\n\n|\Z)", re.DOTALL)
 """The marks by which tests find equations, and the marked paragraphs, which are about the program and not the model."""
-LINK_TO_PAGE = re.compile(r"\[([^\]]+)\]\((\w[\w/-]*\.md(?:#[\w-]+)?)\)")
+LINK_TO_PAGE = re.compile(r"\[([^\]]+)\]\(([\w./-]+\.md)(#[\w-]+)?\)")
 
 
-def sections_between(first: str, following: str) -> str:
-    """Return the page from one second-level heading up to another, with each heading one level lower.
-
-    Links to the manual's other pages become plain references, because the result stands alone.
-
-    Args:
-        first: The first heading.
-        following: The heading before which to stop; "" for the end of the page.
+def section(heading: str) -> str:
+    """Return the text under a second-level heading of the overview.
 
     Raises:
         MissingAssetsError: The installation lacks the page.
-        ValueError: The page lacks one of the headings.
+        ValueError: The page lacks the heading.
     """
-    page = asset_folder().parent / "docs" / "model.md"
+    _, text = _read(OVERVIEW).split(f"\n## {heading}\n")
+    return text.partition("\n## ")[0].strip()
+
+
+def submodels() -> str:
+    """Return the pages below the overview and its section on randomness, under third-level headings. Raises as `section`."""
+    pages = (re.sub(r"(?m)^(?=#+ )", "##", _read(page)).strip() for page in SUBMODELS)
+    return "\n\n".join((*pages, "### Randomness", section("Randomness")))
+
+
+def _read(name: str) -> str:
+    """Return a page without its marks and with links that work in a document that stands alone."""
+    page = asset_folder().parent / "docs" / name
     try:
         text = page.read_text(encoding="utf-8")
     except OSError as error:
         raise MissingAssetsError(f"{page} cannot be read ({error.strerror}): install article4 again") from None
-    text = text[text.index(f"\n## {first}\n") : text.index(f"\n## {following}\n") if following else None]
-    text = LINK_TO_PAGE.sub(r"\1 (`docs/\2`)", LEFT_OUT.sub("", text))
-    return re.sub(r"(?m)^##", "###", text).strip()
+    return LINK_TO_PAGE.sub(_relinked, LEFT_OUT.sub("", text))
+
+
+def _relinked(link: re.Match[str]) -> str:
+    """Return a link to a heading of the same document or, for any other page, a plain reference."""
+    words, page, anchor = link.groups("")
+    if page in SUBMODELS:
+        return f"[{words}]({anchor or '#' + page.removesuffix('.md')})"
+    return f"{words} (`docs/{page}{anchor}`)"

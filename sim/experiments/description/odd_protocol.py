@@ -1,12 +1,12 @@
 """Generate a scenario's model description according to the ODD protocol (Grimm et al. 2020).
 
-The schedule and the submodels are sections of `docs/model.md`, whose equations are tested, so that there is one description.
+The schedule and the submodels come from the manual, whose equations are tested, so that there is one description.
 """
 
 from collections import Counter
 
 from sim import __version__
-from sim.experiments.description.model_page import sections_between
+from sim.experiments.description.model_page import section, submodels
 from sim.experiments.description.odd_appendix import appendix, markdown_table
 from sim.narration.law import describe_charter_on
 from sim.rules.vocab import kinds
@@ -72,7 +72,7 @@ def description(start: Start) -> str:
     """Return the ODD description of a scenario as Markdown.
 
     Raises:
-        MissingAssetsError: The installation lacks `docs/model.md`.
+        MissingAssetsError: The installation lacks a page of the manual.
         RecordError: The scenario cannot be simulated up to its `start`.
     """
     scenario = start.scenario
@@ -138,7 +138,7 @@ def _entities(start: Start) -> list[str]:
 
 
 def _schedule() -> list[str]:
-    return [sections_between("A day", "From appeal to answer").partition("\n\n")[2], "", "Appendix D lists the functions."]
+    return [section("A day"), "", "Appendix D lists the functions."]
 
 
 def _initialisation(start: Start) -> list[str]:
@@ -179,5 +179,5 @@ def _submodels() -> list[str]:
         "The names in the equations that are not defined beside them are parameters, whose values are in appendix B. Appendix C "
         "has the constants.",
         "",
-        sections_between("From appeal to answer", ""),
+        submodels(),
     ]

@@ -1,4 +1,4 @@
-"""Coefficients of logistic regressions on public datasets, in yearly log-odds. See `docs/model.md#living-history`."""
+"""Coefficients of logistic regressions on public datasets, in yearly log-odds. See `docs/living-history.md`."""
 
 MOTIVES = 12
 """Length of a row of `ATTACK_WEIGHTS`, in the order of `history.ATTACK_MOTIVES`. Estrangement is assumed, not fitted."""

@@ -5,6 +5,7 @@ import re
 from functools import cache
 from pathlib import Path
 
+from sim.experiments.description.model_page import PAGES
 from sim.experiments.description.odd_protocol import description
 from sim.experiments.description.rule_constants import TECHNICAL, rule_constants
 from sim.experiments.description.schedule import WHEN, order_of_the_day
@@ -14,7 +15,7 @@ from sim.rules.world.params.retired import RETIRED
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 
-PAGE = (Path(__file__).parents[3] / "docs" / "model.md").read_text(encoding="utf-8")
+PAGE = "".join((Path(__file__).parents[3] / "docs" / name).read_text(encoding="utf-8") for name in PAGES)
 FIRST_FUNCTIONS = {
     "Decisions": "answer_due", "History": "weigh_due", "Quarrels": "weekly", "Fighting": "advance_theatres",
     "Slow change": "monthly", "Transport": "move", "Bargaining": "work_on_motions", "Consequences": "settle",

@@ -19,7 +19,7 @@ from sim.rules.world.rng import uniform_for_key
 from sim.scenario.load import load_text
 from sim.scenario.record.late_start import build_at_start
 
-PAGE = Path(__file__).parents[3] / "docs" / "model.md"
+PAGE = Path(__file__).parents[3] / "docs" / "equations.md"
 EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL))
 INVASION = """format: 7
 extends: real-timeline
