@@ -50,6 +50,7 @@ nav:
       - reference/python-api.md
       - reference/scenario-format.md
       - reference/diagnostics.md
+      - reference/answers.md
       - reference/result-files.md
       - formats.md
       - reference/deprecations.md

@@ -6,6 +6,9 @@ The compiled rules become a program of C that lives runs without Python, and val
 have to be there. A rule that was written into its caller counts as the caller; with `--apart` none is, which is dearer and
 tells them all. Time also hangs on memory and on branches that are guessed wrong: for that, run versions in turn and take the
 quickest of many short rounds.
+
+The compiler does without LLVM's optimisation level 3 for the linked program, pointer alias information, branch weights, aligned
+branches and huge memory pages, because each gains at most 3% in speed.
 """
 
 import argparse
