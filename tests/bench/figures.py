@@ -64,7 +64,7 @@ def scenario_pages(suffix: str, scenarios: Sequence[str]) -> dict[str, str]:
 GROUPS = {
     "counts": Group("scenario_results:count_content", {"content": "scenarios/README.md"}),
     "first-output": Group("first_output:measure_first_output", {"first-output": "docs/experiments.md"}),
-    "what-if": Group("first_output:measure_what_if", {"what-if-output": "README.md"}),
+    "what-if": Group("first_output:measure_what_if", dict.fromkeys(("what-if-output", "two-histories"), "README.md")),
     "hindcasts": Group(
         "hindcasts:measure_hindcasts",
         {

@@ -70,7 +70,7 @@ def test_the_page_has_only_blocks_that_are_carried_out_or_shown():
 
 
 def test_the_what_if_is_the_one_that_the_tutorial_runs():
-    (what_if,) = blocks("yaml")
+    what_if = blocks("yaml")[0]
     assert BLOCK.findall((ROOT / "docs" / "first-scenario.md").read_text(encoding="utf-8"))[0] == ("yaml", what_if)
 
 
@@ -143,11 +143,13 @@ def test_the_first_block_does_the_main_job(newcomer):
 
 
 @pytest.mark.release
-def test_the_what_if_runs_after_the_quick_start(newcomer):
+@pytest.mark.parametrize(("name", "promised"), [("invasion", "Afghanistan attacks Tajikistan"), ("liberal", "before  after")])
+def test_the_what_ifs_run_after_the_quick_start(newcomer, name, promised):
     copy, _ = newcomer
-    (copy / "invasion.yaml").write_text(blocks("yaml")[0], encoding="utf-8")
-    [command] = re.findall(r"`([^`]* batch invasion.yaml[^`]*)`", (copy / "README.md").read_text(encoding="utf-8"))
-    assert "Afghanistan attacks Tajikistan" in carry_out(["bash", "-ec", command], copy)
+    [what_if] = (block for block in blocks("yaml") if block.startswith(f"# {name}.yaml"))
+    (copy / f"{name}.yaml").write_text(what_if, encoding="utf-8")
+    [command] = re.findall(rf"`([^`]* batch {name}.yaml[^`]*)`", (copy / "README.md").read_text(encoding="utf-8"))
+    assert promised in carry_out(["bash", "-ec", command], copy)
 
 
 def test_continuous_integration_runs_exactly_the_test_command():

@@ -25,11 +25,19 @@ def measure_first_output(scale: float) -> dict[str, Figure]:
     return {"first-output": Figure(f"```text\n{findings}\n```", "")}
 
 
-def measure_what_if(scale: float) -> dict[str, Figure]:
-    """Run the README's what-if, and return the heading and the first paragraph of its answer."""
-    (what_if,) = re.findall(r"```yaml\n(.*?)```", README.read_text(encoding="utf-8"), re.DOTALL)
+def answer_to(name: str, scale: float) -> str:
+    """Run the README's what-if with a file name, and return what it prints."""
+    (what_if,) = re.findall(rf"```yaml\n(# {name}\n.*?)```", README.read_text(encoding="utf-8"), re.DOTALL)
     with tempfile.TemporaryDirectory() as folder:
-        (Path(folder) / "invasion.yaml").write_text(what_if, encoding="utf-8")
-        # On a full screen, the indented head of the members' table follows without an empty line.
-        heading, answer, *_ = re.split(r"\n\n|\n(?= +yes )", run_batch("invasion.yaml", scale, folder))
-    return {"what-if-output": Figure(f"```text\n{heading}\n\n{answer}\n```", "")}
+        (Path(folder) / name).write_text(what_if, encoding="utf-8")
+        return run_batch(name, scale, folder)
+
+
+def measure_what_if(scale: float) -> dict[str, Figure]:
+    """Run the README's what-ifs. Return the invasion's answer up to its chain, and the other's two histories."""
+    (chain,) = re.findall(r"(?ms)\A.*^Outcome [^\n]*", answer_to("invasion.yaml", scale))
+    (histories,) = re.findall(r"(?m)^The model seldom.*\n.*\nYear .*(?:\n[~\d ].*)+", answer_to("liberal.yaml", scale))
+    return {
+        "what-if-output": Figure(f"```text\n{chain}\n```", ""),
+        "two-histories": Figure(f"```text\n{histories}\n```", "The first 100 runs of each history."),
+    }
