@@ -19,8 +19,8 @@ from sim.rules.world.rng import uniform_for_key
 from sim.scenario.load import load_text
 from sim.scenario.record.late_start import build_at_start
 
-PAGE = Path(__file__).parents[3] / "docs" / "equations.md"
-EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGE.read_text(encoding="utf-8"), re.DOTALL))
+PAGES = "".join((Path(__file__).parents[3] / "docs" / name).read_text(encoding="utf-8") for name in ("equations.md", "wars.md"))
+EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGES, re.DOTALL))
 INVASION = """format: 7
 extends: real-timeline
 start: 2023-04-30
