@@ -1,6 +1,7 @@
 """`python -m assets.recipe.pictures`: regenerate the screenshots in `assets/pictures/`.
 
-The ending needs a game with decisions in it, which a baseline player makes. The pages of batches need `chromium` on the `PATH`.
+The ending needs a game with decisions in it, which a baseline player makes. The war is a question from the README's what-if,
+which `war_picture` finds and labels. The pages of batches need `chromium` on the `PATH`.
 """
 
 import argparse
@@ -15,6 +16,7 @@ from unittest.mock import patch
 from PIL import Image
 from playwright.sync_api import sync_playwright
 
+from assets.recipe.war_picture import draw_badges, game_at_war
 from assets.recipe.what_if import write_what_if
 from sim.game.session import Game
 from sim.game.storage.saves import save
@@ -30,10 +32,12 @@ BATCH, FRONT, PAGE_WIDTH = "batch", "front", 1100
 """The names of the pictures of the README's two batches, and the width of their pages."""
 MARGIN = 12
 
+WAR = "operations"
+"""The name of the labelled picture of a war."""
+
 PICTURES = {
     "opening": screenshot.ScreenshotRequest("real-timeline", 3, panel="featured"),
     "month": screenshot.ScreenshotRequest("real-timeline", 3, panel="table:six-signatures"),
-    "operations": screenshot.ScreenshotRequest("armenia-2021", 1, "2022-09-17", panel="operations:one-brigade"),
     "tutorial": screenshot.ScreenshotRequest("first-appeal", panel="tutorial:1"),
     "verdict": screenshot.ScreenshotRequest("armenia-2021", panel="verdict"),
 }
@@ -64,13 +68,21 @@ def draw_batch(name: str, file: Path) -> None:
             page.screenshot(path=file, full_page=True, clip={"x": 0, "y": top, "width": PAGE_WIDTH, "height": bottom - top})
 
 
+def request_for(name: str, folder: Path) -> screenshot.ScreenshotRequest:
+    """Return the request for a picture. If it shows a played game, play that game and save it in `folder`."""
+    file = folder / "played.article4"
+    if name == WAR:
+        scenario = write_what_if(folder)
+        return screenshot.ScreenshotRequest(str(scenario), save=save(game_at_war(scenario), file))
+    return PICTURES[name]._replace(save=save(GAMES[name](), file)) if name in GAMES else PICTURES[name]
+
+
 def draw_screen(name: str, file: Path) -> None:
     """Draw one screen of the window."""
-    wanted = PICTURES[name]
     with tempfile.TemporaryDirectory() as folder, patch.dict(os.environ, ARTICLE4_HOME=folder):  # the menu shows saves
-        if name in GAMES:
-            wanted = wanted._replace(save=save(GAMES[name](), Path(folder) / "played.article4"))
-        app = screenshot.render_screen(wanted)
+        app = screenshot.render_screen(request_for(name, Path(folder)))
+    if name == WAR:
+        draw_badges(app)
     screenshot.write(app, file)
     app.close()
     Image.open(file).convert("RGB").resize(SIZE, Image.Resampling.LANCZOS).save(file)
@@ -90,7 +102,7 @@ def main() -> None:
     """Draw the pictures that are asked for, or all."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help="pictures to draw; all when none is named")
-    for name in parser.parse_args().names or (*PICTURES, BATCH, FRONT):
+    for name in parser.parse_args().names or (*PICTURES, WAR, BATCH, FRONT):
         draw(name, FOLDER / f"{name}.png")
         print(f"{name}.png {(FOLDER / f'{name}.png').stat().st_size / 1e6:.2f} MB")
 
