@@ -18,12 +18,12 @@ from sim.gui.settings import Settings
 FILE = Path(__file__).parents[1] / "pictures" / "watch.gif"
 SIZE, STEP, FRAME_MS = (960, 540), 0.3, 170
 """The animation's size, the scene's seconds between two of its frames, and the milliseconds for which each is shown."""
-SEED = 5
-"""The first seed with the usual course, in which the council sends KSOR and Tajikistan keeps its land."""
+SEED = 7
+"""The war that the manual follows: the council sends KSOR, a wave comes, and an ally tires."""
 
 
 def main() -> None:
-    """Record the crisis on which `article4 watch invasion.yaml --seed 5` opens."""
+    """Record the crisis on which `article4 watch invasion.yaml --seed 7` opens."""
     with tempfile.TemporaryDirectory() as folder:
         record(load_history(Setup(str(write_what_if(Path(folder))), seed=SEED), has_seed=True))
 
