@@ -11,13 +11,16 @@ from sim.game.core.setup import Setup
 from sim.game.watch.history import History
 from sim.gui.app import App
 from sim.gui.screens.flow.watching import WatchExits, load_history
-from sim.gui.screens.watch.beats import APPEAL
+from sim.gui.screens.watch.beats import APPEAL, FIGHTING
+from sim.gui.screens.watch.programme import beats_of
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.settings import Settings
 
 FILE = Path(__file__).parents[1] / "pictures" / "watch.gif"
 SIZE, STEP, FRAME_MS = (960, 540), 0.3, 170
 """The animation's size, the scene's seconds between two of its frames, and the milliseconds for which each is shown."""
+FASTER = 4
+"""How many times faster the days of fighting pass than the other beats."""
 SEED = 7
 """The war that the manual follows: the council sends KSOR, a wave comes, and an ally tires."""
 
@@ -35,11 +38,12 @@ def record(history: History) -> None:
     app.push(screen := WatchScreen(app, history, WatchExits(app)))
     screen.go_to(act, APPEAL)
     app.settle(8)
-    frames = []
+    frames, beats = [], beats_of(history, act, app.settings.palette)
     while screen.act == act:
         picture = Image.frombytes("RGB", app.surface.get_size(), pygame.image.tobytes(app.surface, "RGB"))
         frames.append(picture.resize(SIZE, Image.Resampling.LANCZOS))
-        app.settle(1, app.now + STEP)
+        for _ in range(FASTER if beats[screen.beat].name == FIGHTING else 1):
+            app.settle(1, app.now + STEP)
     app.close()
     samples = frames[:: len(frames) // 8]
     sheet = Image.new("RGB", (SIZE[0], SIZE[1] * len(samples)))

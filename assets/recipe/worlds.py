@@ -45,10 +45,10 @@ def main() -> None:
     FOLDER.mkdir(exist_ok=True)
     app = App((1280, 720), headless=True, settings=Settings(reduced_motion=True))
     ui, box = app.ui, Box(0, 0, *SIZE)
-    ui.theme.scale = SCALE
+    ui.theme.scale, free = SCALE, box.inset(16.0, 30.0)._replace(y=14.0)
     for world in ("real-timeline", "siberia", "preserved-ussr"):
         ui.begin([], 0.0)
-        Backdrop().draw(ui, box, box.inset(16.0, 30.0)._replace(y=14.0), stage_of(world), (), ON_THE_WAY, is_patient=True)
+        Backdrop().draw(ui, lambda stage: (box, free), stage_of(world), (), ON_THE_WAY, is_patient=True)
         ui.end()
         picture = ui.surface.subsurface(ui.device(box))
         Image.frombytes("RGB", picture.get_size(), pygame.image.tobytes(picture, "RGB")).save(FOLDER / f"{world}.jpg", quality=88)
