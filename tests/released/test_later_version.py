@@ -91,7 +91,7 @@ def test_goals_scores_and_meters_stay_as_they_were(later_version, tmp_path):
     check_saves(later_version, tmp_path)
 
 
-@pytest.mark.release(but=["a16be58"])
+@pytest.mark.release(but=["0484325"])
 @pytest.mark.parametrize("release", RELEASES)
 def test_saves_open_with_the_same_past_and_play_on(later_version, release):
     check_saves(later_version, release)

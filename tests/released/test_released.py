@@ -24,7 +24,7 @@ def run(script, *arguments):
 
 
 def test_no_corpus_is_missing():
-    assert {"ad70412", "e06bd7f", "7c13c6b", "f5acd91", "91c38de", "f28cfba", "a16be58"} <= set(RELEASES)
+    assert {"ad70412", "e06bd7f", "7c13c6b", "f5acd91", "91c38de", "f28cfba", "a16be58", "0484325"} <= set(RELEASES)
     assert all((HERE / release / "results" / "interrupted" / ".shards").is_dir() for release in RELEASES)
 
 
