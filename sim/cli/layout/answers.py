@@ -16,7 +16,7 @@ BAR, LONGEST_NAME = 10, 22
 INDENT = " " * len("2010  ")
 FEWEST_ROWS = 3
 """The crises, members or changes that are shown before all of an author's measures are."""
-MOST_WARNINGS, MOST_CAUSES = 2, 2
+MOST_WARNINGS, MOST_CAUSES, PROSE = 2, 2, 4
 VERDICT, SHARES = len("~2010 likelier "), len(" before  after")
 AS_ASCII = str.maketrans("█░“”", '#.""')
 
@@ -41,9 +41,23 @@ def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> li
     cuts += [(most, min(measures, 1), False) for most in range(fewest - 1, -1, -1)]
     brief = answer._replace(ending="")  # it gives way before the few gravest events do
     sizes = [(answer, cut) for cut in cuts if cut[0] > fewest or cut[0] == rows] + [(brief, cut) for cut in cuts]
+    if answer.members:  # who votes and comes matters more than the world's questions and the last of many facts
+        terse = _with_short_prose(answer._replace(questions=""))
+        sizes = [(one, cut) for cut in cuts for one in (answer, terse)] + [(terse._replace(ending=""), cuts[-1])]
     layouts = [(one, (*cut, causes)) for one, cut in sizes for causes in range(MOST_CAUSES, 0, -1)]
     shown, cut = next((one for one in layouts if len(_Layout(one[0], WIDTH).lines(*one[1])) <= height), layouts[-1])
     return _Layout(shown, min(width, WIDTH)).lines(*cut)
+
+
+def _with_short_prose(answer: Answer) -> Answer:
+    """Return an answer without the facts that do not fit in `PROSE` lines."""
+    while answer.facts and len(wrap(_prose(answer), WIDTH)) > PROSE:
+        answer = answer._replace(facts=answer.facts[:-1])
+    return answer
+
+
+def _prose(answer: Answer) -> str:
+    return " ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts)))
 
 
 def _events(answer: Answer) -> list[Moment]:
@@ -89,7 +103,6 @@ class _Layout:
         more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
         more["more warning"] = len(answer.warnings[MOST_WARNINGS:])
         rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
-        prose = 6 if answer.advance else 4
         return [
             *self._text(answer.question, 2),
             Line(),
@@ -98,7 +111,7 @@ class _Layout:
             *(line for text in answer.warnings[:MOST_WARNINGS] for line in self._text(f"Warning: {text}", 3, hanging=2)),
             *self._text(" ".join(answer.limits), 3),
             *(line for step in steps for line in self._text(step, 2, hanging=27)),
-            *self._text(" ".join(filter(None, (answer.advance, answer.figures_text, *answer.facts))), prose),
+            *self._text(_prose(answer), PROSE + 2 * bool(answer.advance)),
             *([*gap, *body] if body else []),
             *gap,
             *self._text(answer.questions, 4),

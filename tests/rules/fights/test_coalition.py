@@ -1,5 +1,7 @@
 """Generated wars: allies tire, a renewal is a real vote, and the voting rule decides what one tired member can do."""
 
+import json
+
 import numpy as np
 import polars as pl
 import pytest
@@ -96,6 +98,10 @@ def test_a_batch_reports_renewals_departures_and_the_length_of_the_war(long_war,
     adopted = votes.filter(pl.col("verdict").cast(str).str.starts_with("adopted"), business="renewal")
     assert war["renewals"].sum() == len(adopted) > 20 and war["departures"].sum() > 0
     assert "usually lasts" in screen and "The mandate is renewed in" in screen and "goes home early in" in screen
+    assert "its usual reason" in screen
+    course = next(one for one in json.loads((tmp_path / "summary.json").read_bytes())["crisis_courses"] if one["event"] == "war")
+    first = votes.filter(pl.col("business").is_null(), instrument="collective_defence").group_by("seed").last()
+    assert course["votes"]["KAZ"]["yes"]["count"] == len(first.filter(vote_KAZ="yes")), "renewals are no votes on the request"
 
 
 def test_a_played_ally_votes_on_the_renewal_and_is_told_what_becomes_of_its_troops(long_war):

@@ -277,7 +277,7 @@ class CrisisWords:
             yield sentence_case(f"{self._patron()} comes without the alliance {self._among(alone)}.")
 
     def facts(self) -> Iterator[str]:
-        """Yield what stops the request, what part the rapid force and the patron take, and what else comes."""
+        """Yield what stops the request, how the force and the coalition fare, and what else comes. The last matter least."""
         course = self.course
         if self.entry["runs"] < (runs := findings.completed_runs(self.summary)):
             yield f"The crisis happens {words.in_runs(self.entry['runs'] / runs)}; shares are of those cases."
@@ -287,16 +287,16 @@ class CrisisWords:
         voted, alone = (self.entry["answers"].get(name, 0) for name in ("troops", "own_help"))
         if 0 < voted < alone:
             yield f"An alliance's troops come {self._among(voted)}."
-        if (added := self.entry["forces"].get("own_help", 0) - alone) >= OFTEN * self.total:
-            yield sentence_case(f"{self._patron()} sends more than its contingent {self._among(added)}.")
-        if bought := course.get("help_bought"):
-            yield sentence_case(f"{self._patron()} is paid for its own troops, in independence, {self._among(bought)}.")
         yield from self._coalition()
         lesser = [one for one in self.help() if one.tone not in ("troops", "own_help", "nothing") and one.value >= OFTEN]
         if lesser:
             yield f"Help short of troops: {', '.join(map(str, lesser))}."
         if 2 * self.entry["outcomes"].get("running", 0) > self.total:
             yield "To see the end, give the scenario a later `span.to`."
+        if (added := self.entry["forces"].get("own_help", 0) - alone) >= OFTEN * self.total:
+            yield sentence_case(f"{self._patron()} sends more than its contingent {self._among(added)}.")
+        if bought := course.get("help_bought"):
+            yield sentence_case(f"{self._patron()} is paid for its own troops, in independence, {self._among(bought)}.")
 
     def _coalition(self) -> Iterator[str]:
         """Yield how long the war lasts and how its coalition holds, if a council decides again or an ally leaves."""

@@ -11,6 +11,7 @@ import polars as pl
 from sim.experiments.batch.council.crisis_totals import (
     CRISIS,
     HELP,
+    IS_ANSWER,
     KEY,
     OBSTACLES,
     TABLES,
@@ -215,7 +216,7 @@ def crisis_courses(folder: Path, entries: Sequence[Data]) -> list[Data]:
 def _motions_on_request(crises: pl.LazyFrame, decisions: pl.LazyFrame) -> pl.LazyFrame:
     """Return the motions on what was asked, or on the ruling that it needs, with a column for each of `OBSTACLES`."""
     appeals = crises.filter("appealed").select(*CRISIS, "organisation", "wanted")
-    motions = decisions.join(appeals, on=[*CRISIS, "organisation"], maintain_order="left")
+    motions = decisions.filter(IS_ANSWER).join(appeals, on=[*CRISIS, "organisation"], maintain_order="left")
     motions = motions.filter(pl.col("claim").is_not_null() | (strength_of("instrument") == pl.col("wanted")))
     votes = "^(vote_.*|why_.*|opponents|stated_reasons)$"
     return motions.select(*CRISIS, "claim", "reason", "verdict", votes, is_held=pl.sum_horizontal(BALLOTS) > 0, **OBSTACLES)

@@ -51,6 +51,8 @@ def _fails_on(grounds: Container[Ground | None]) -> pl.Expr:
 
 
 OBSTACLES = {name: _fails_on(grounds) for name, grounds in GROUNDS.items()}
+IS_ANSWER = pl.col("business").cast(pl.String).ne_missing("renewal")
+"""The decisions on a crisis without the renewals of a mandate, which name the requested measure but do not answer the request."""
 TABLES = ("crises", "decisions", "deployments")
 KEY = ("event", "kind", "target")
 CRISIS = ("seed", "crisis")

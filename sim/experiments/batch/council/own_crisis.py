@@ -6,7 +6,7 @@ from typing import Any
 
 import polars as pl
 
-from sim.experiments.batch.council.crisis_totals import CRISIS, TABLES, strength_of, with_own_help
+from sim.experiments.batch.council.crisis_totals import CRISIS, IS_ANSWER, TABLES, strength_of, with_own_help
 from sim.experiments.batch.parquet import scan_table
 
 Data = dict[str, Any]
@@ -50,7 +50,7 @@ def _by_state(rows: pl.LazyFrame, prefix: str, *index: str) -> pl.LazyFrame:
 
 def _votes(crises: pl.LazyFrame, decisions: pl.LazyFrame) -> dict[str, Data]:
     """Count each state's ballots and motives in the last vote on what was asked, or on the ruling that it needs."""
-    motions = crises.filter("appealed").join(decisions.drop("event", "target"), on=CRISIS)
+    motions = crises.filter("appealed").join(decisions.filter(IS_ANSWER).drop("event", "target"), on=CRISIS)
     motions = motions.filter(pl.col("claim").is_not_null() | (strength_of("instrument") == strength_of("sought")))
     motions = motions.filter(pl.col("yes") + pl.col("no") + pl.col("abstain") > 0)
     motions = motions.filter(pl.col("motion") == pl.col("motion").max().over(CRISIS)).collect().lazy()
