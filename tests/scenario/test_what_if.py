@@ -117,7 +117,7 @@ def test_a_batch_opens_with_the_added_crisis_and_its_copy_repeats_it(invasion, t
     assert 0 < helped < 40 and f"With troops ({helped} runs)" in "\n".join(lines)
     assert sum(summary["own_crisis"]["without_troops"]["outcomes"].values()) == 40 - helped
     votes = polars.read_parquet(tmp_path / "decisions.parquet").filter(event="invasion", instrument="collective_defence")
-    votes = votes.filter(polars.col("yes") > 0).sort("motion").group_by("seed").last()
+    votes = votes.filter(polars.col("yes") > 0, polars.col("business").is_null()).sort("motion").group_by("seed").last()
     for state in ("RUS", "KGZ"):
         assert summary["own_crisis"]["votes"][state]["yes"]["count"] == (votes[f"vote_{state}"] == "yes").sum()
     assert build_at_start(load(tmp_path / "scenario-used")).digest == summary["scenario"]["digest"]

@@ -157,6 +157,7 @@ def assert_vote(words, cases, decisions):
     granted, ballots, blocked, dropped = 0, Counter(), Counter(), []
     for case in appeals:
         motions = decisions.filter(seed=case["seed"], crisis=case["crisis"]).to_dicts()
+        motions = [one for one in motions if one["business"] != "renewal"]
         motions = [one for one in motions if one["claim"] or CLASS_OF.get(one["instrument"]) == course["request"]]
         is_granted = RANK.get(case["response"], -1) >= RANK[case["sought"]]
         lost = [
