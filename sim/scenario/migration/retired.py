@@ -13,12 +13,14 @@ RETIRED_PARAMETERS = (
 )  # fmt: skip
 RETIRED_RANGES = {"freeze_rate": (0.1, 2.0)}
 """Values, from the first up to the second, that were valid before the parameter's formula changed its scale."""
+STILL_READABLE = ("will_halted",)
+"""Retired parameters that keep the value that a scenario gives them, because released programs read it back from the model."""
 RETIRED_CHARTER_KEY = "breaches_to_expel"
 """The only key of a format-1 charter that format 2 cannot express."""
 
 
 def drop_retired_parameters(written: MergedSource) -> list[Diagnostic]:
-    """Remove retired parameters, and values on a retired scale, from a scenario. Returns a warning for each."""
+    """Remove retired parameters, and values on a retired scale, from a scenario, but for `STILL_READABLE`. Warn of each."""
     given = written.data.get("parameters")
     warnings = []
     for name, value in list(given.items()) if isinstance(given, dict) else ():
@@ -30,7 +32,8 @@ def drop_retired_parameters(written: MergedSource) -> list[Diagnostic]:
             continue
         hint = "remove it; `article4 show rules --numbers` lists the current parameters and their ranges"
         warnings.append(written.fault("retired-parameter", ("parameters", name), message, hint, at_key=True, severity="warning"))
-        written.drop(("parameters", name))
+        if name not in STILL_READABLE:
+            written.drop(("parameters", name))
     return warnings
 
 
