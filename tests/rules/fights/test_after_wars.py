@@ -41,6 +41,7 @@ def ended_wars():
         run, row = opened(war)
         while not run.space.world.theatres["outcome"][row]:
             live(run, 1)
+            # A war in rounds may last for years, as a quarter of real ones last over one.
             assert run.day - run.space.world.theatres["opened"][row] < 5 * 365, f"{war} does not end"
         result.append((war._replace(morning=run.space.content()), row))
     return result

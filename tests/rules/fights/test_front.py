@@ -165,4 +165,5 @@ def test_a_stationed_corps_counts_but_neither_ten_soldiers_nor_a_distant_corps()
         return lost(world)
 
     none, there, ten, far = with_corps(0, "SUD"), with_corps(46_000, "SUD"), with_corps(10, "SUD"), with_corps(46_000, "WES")
+    # The invader's later waves offset part of a corps, which saves 13 points in 1,500 runs.
     assert there <= none - 0.1 and max(abs(ten - none), abs(far - none)) <= 0.05
