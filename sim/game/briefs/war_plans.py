@@ -12,6 +12,20 @@ from sim.game.briefs.prices import price_words
 from sim.game.briefs.records import Brief, Caption, Effect
 from sim.game.briefs.votes import SURE
 from sim.game.briefs.war_reports import in_sentence, rounded
+from sim.game.briefs.war_texts import (
+    CALLS,
+    GAINS,
+    HEADLINES,
+    HOLDS,
+    ICONS,
+    MEANINGS,
+    RENEWING,
+    RETURNS,
+    STANDS,
+    STOPS,
+    TITLES,
+    WHOLE,
+)
 from sim.game.forecasting.fight_scores import scores_of
 from sim.game.view.fights import Fights
 from sim.narration.names import sentence_case
@@ -27,74 +41,6 @@ from sim.utils.dates import format_date
 from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import list_names, translate, translate_message, translate_plural
 
-HEADLINES = translatable({
-    "terms": "They offer a ceasefire", "fell": "{place} has fallen", "granted": "The allies are coming",
-    "refused": "The council sends no troops", "besieged": "The battle for {place}", "lull": "The front stands still",
-    "rejected": "They reject your offer", "enemy granted": "Their allies are coming", "enemy fell": "You have taken {place}",
-    "alone": "Help comes without the council", "enemy alone": "Their allies are coming", "price": "Troops, at a price",
-    "staying": "They stay, at a price", "tired": "{state} wants out", "wave": "A new wave is coming",
-    "tiring": "{state} is tiring",
-    "caveat": "An attack, at a price", "appeal": "{place} has fallen", "appeal later": "The council may hear you again",
-})  # fmt: skip
-TITLES = translatable({
-    "hold": "Hold {place}", "fall_back": "Fall back on {place}", "attack": "Attack at {place}", "guard": "Guard {place}",
-    "carry_on": "Follow the staff's plan", "reserves": "Call up {n:,.0f} reservists", "offer": "Offer a ceasefire",
-    "accept": "Accept the ceasefire", "pay": "Take the troops", "appeal": "Appeal again", "wait": "Fight on as you are",
-    "stay": "Stay in the fight", "home": "Bring them home",
-})  # fmt: skip
-MEANINGS = translatable({
-    "hold": "The army meets them on the line, and attacks when the odds allow.",
-    "fall_back": "A rearguard delays them, while the others fortify the town.",
-    "attack": "Your troops attack all out, whatever the odds: they gain ground faster, with up to twice the daily losses.",
-    "guard": "The units that you post there defend it, and make no attack.",
-    "carry_on": "The staff guards what is threatened, and attacks when the odds allow.",
-    "reserves": "They join at once.",
-    "offer": "Your troops make no attack until the talks are over. A refusal also encourages the enemy.",
-    "accept": "The fighting stops with the next talks, or on a front at once.",
-    "pay": "A treaty makes you more dependent on that ally for good.",
-    "appeal": "The members are as reluctant as before, but have new facts. You can appeal again only once.",
-    "wait": "Your orders stand.", "stay": "Your troops fight as far as their mandate allows.",
-    "home": "Your ally will remember that you left.",
-})  # fmt: skip
-ICONS = {
-    "hold": "shield", "fall_back": "undo-2", "attack": "swords", "guard": "shield", "carry_on": "clipboard-list",
-    "reserves": "users", "offer": "handshake", "accept": "handshake", "pay": "scroll-text", "appeal": "megaphone",
-    "wait": "swords", "stay": "swords", "home": "home",
-}  # fmt: skip
-CALLS = translatable({
-    "price": "It offers {n:,.0f} troops of its own, if you sign a treaty that ties your country to it.",
-    "caveat": "Its {n:,.0f} troops only guard. They may attack if you sign a treaty that ties your country to it.",
-    "staying": "The mandate has lapsed. Its {n:,.0f} troops stay if you sign a treaty that ties your country to it.",
-    "tired": "It is tired of the war, and asks for a treaty that ties your country to it. The allies vote on staying on {day}.",
-    "appeal": "The facts have changed, so you may ask the council once more.",
-})  # fmt: skip
-HOLDS = translatable((
-    "{place} almost surely falls", "{place} probably falls", "{place} may hold or fall", "{place} probably holds",
-    "{place} almost surely holds",
-))  # fmt: skip
-RETURNS = translatable((
-    "{place} almost surely stays occupied", "{place} probably stays occupied", "{place} may be freed",
-    "{place} is probably freed", "{place} is almost surely freed",
-))  # fmt: skip
-WHOLE = translatable((
-    "Land is almost surely lost for good", "Land is probably lost for good", "Land may be lost for good",
-    "In the end they probably leave", "In the end they almost surely leave",
-))  # fmt: skip
-GAINS = translatable((
-    "You almost surely gain land", "You probably gain land", "You may gain land", "You probably gain no land",
-    "You almost surely gain no land",
-))  # fmt: skip
-STANDS = translatable((
-    "The government almost surely falls", "The government probably falls", "The government may fall",
-    "The government probably survives", "The government almost surely survives",
-))  # fmt: skip
-STOPS = translatable((
-    "The fighting almost surely goes on", "The fighting probably goes on", "The fighting may stop",
-    "The fighting probably stops", "The fighting almost surely stops",
-))  # fmt: skip
-RENEWING = translatable((
-    "Renewal is very unlikely", "Renewal is unlikely", "Renewal is a toss-up", "Renewal is likely", "Renewal is almost sure",
-))  # fmt: skip
 DAY = Message("{d} {MMMM}", context="date")
 FAR_OFF = 60
 """The days beyond which the date of a fall is too uncertain to give."""

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from sim.game.battles.war_plans import UNCHANGED, Plan, WarPlans
 from sim.game.briefs.votes import stand_at
-from sim.game.briefs.war_plans import FAR_OFF, RENEWING, PlanWords
+from sim.game.briefs.war_plans import FAR_OFF, PlanWords
+from sim.game.briefs.war_texts import RENEWING
 from sim.game.briefs.wording import odds_words
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.chamber import Chamber
