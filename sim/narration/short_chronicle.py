@@ -34,9 +34,11 @@ OF_A_CRISIS = (kinds.E_CRISIS_OPENED, kinds.E_CEASEFIRE, *ENDS, *WORDS_ONLY)
 OF_A_PRICE = (kinds.E_HELP_BOUGHT, kinds.E_PRICE_REFUSED, kinds.E_CAVEAT_BOUGHT, kinds.E_ALLY_KEPT, kinds.E_ALLY_UNPAID)
 OF_A_ROUND = (kinds.E_WAVE_ARRIVED, kinds.E_CALLED_UP, kinds.E_CEASEFIRE_OFFERED, kinds.E_PEACE_SOUGHT, kinds.E_FIGHTS_ON)
 """Kinds that a long war repeats. Only the first of each is reported."""
+ANSWERS = {kinds.E_CEASEFIRE_OFFERED: (kinds.E_FIGHTS_ON,), kinds.E_CEASEFIRE: ENDS, kinds.E_YIELDED: ENDS}
+"""For a step towards the end of a war, the kinds that say what came of it. On the same day, the two share a line."""
 GRAVE = (
     kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED,
-    *CAPTURES, *OF_A_PRICE, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
+    *CAPTURES, *OF_A_PRICE, *OF_A_ROUND, kinds.E_YIELDED, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
 )  # fmt: skip
 """Kinds that, like an escalation, make a crisis more than routine, however few die."""
 BEGAN = Message("{text}; the fighting began in {year}")
@@ -128,7 +130,7 @@ class ShortChronicler(Chronicler):
             if self._is_routine(entry):
                 self._count(entry, routine)
             else:
-                yield Line(entry.line.day, sentence_case(self._tell(entry)))
+                yield Line(entry.line.day, sentence_case(self._tell(entry) + self._take_answer(entry)))
         day = min(date(year, 12, 31).toordinal(), self.last_day)
         if text := summarise_year(routine, year, self.names.on(day + 1), self.language):
             yield Line(day, text)
@@ -212,6 +214,14 @@ class ShortChronicler(Chronicler):
             text += f"; {format_delay(end.line.day - entry.line.day, self.language)} {self._as_clause(end, opened)}"
             entry = end
         return text + self._take_sequel(entry, kinds.E_LEADER)
+
+    def _take_answer(self, entry: Entry) -> str:
+        """Remove the next entry if it is one of this one's `ANSWERS`, and return it as a clause."""
+        if not self.held or self.held[0].first.kind not in ANSWERS.get(int(entry.first.kind), ()):
+            return ""
+        if (self.held[0].line.day, self.held[0].first.subject) != (entry.line.day, entry.first.subject):
+            return ""
+        return f"; {self._tell(self.held.pop(0))}"
 
     def _take_end(self, opening: Entry) -> Entry | None:
         """Remove and return the end of a crisis, if it follows soon and nothing about the crisis is reported in between."""

@@ -251,6 +251,24 @@ def test_drugs_from_a_state_do_not_hide_the_end_of_a_clash_with_it():
     assert texts(drugs, *attack(history.CLASH), end)[0].endswith("4 days later a truce ends the fighting (90 dead)")
 
 
+@pytest.mark.parametrize(("day", "war", "is_joined"), [(3, 1, True), (4, 1, False), (3, 2, False)])
+def test_an_offer_follows_the_capture_of_its_day_and_shares_a_line_with_its_rejection(day, war, is_joined):
+    offer = row(kinds.E_CEASEFIRE_OFFERED, "RUS", "GEO", day=3, subject=1, detail=theatre.HAS_AIM)
+    rejection = row(kinds.E_FIGHTS_ON, "GEO", "RUS", day=day, subject=war)
+    capture = row(kinds.E_PLACE_FELL, "GEO", "RUS", day=day, subject=war, value=-1)
+    offered = "Russia offers Georgia a ceasefire on the line, because it has what it came for"
+    rejected, captured = "Georgia rejects a ceasefire with Russia", "Georgia loses a town"
+    expected = [captured, f"{offered}; {rejected}"] if is_joined else [offered, captured, rejected]
+    assert texts(*attack(history.WAR), offer, rejection, capture)[1:] == expected
+
+
+@pytest.mark.parametrize("kind", [kinds.E_CEASEFIRE, kinds.E_YIELDED])
+def test_the_last_step_of_a_war_shares_a_line_with_its_outcome(kind):
+    end = row(kinds.E_OUTCOME, "GEO", "RUS", day=9, subject=1, detail=theatre.TERRITORY_LOST, value=900)
+    _, last = texts(*attack(history.WAR), row(kind, "GEO", "RUS", day=9, subject=1), end)
+    assert last.startswith("Georgia ") and last.endswith("; Georgia loses territory to Russia (900 dead)")
+
+
 def test_the_short_chronicle_hides_no_leader_war_or_toll_however_it_is_fed():
     events, rulings = history_of(3)
     lines = short(events, rulings, 3)
