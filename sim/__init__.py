@@ -2,7 +2,7 @@
 
 from sim import _aliases
 
-__version__ = "0.7.0"
+__version__ = "0.8.0.dev0"
 
 
 _aliases.install()

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: after the fall of Kabul, armed groups cross the Panj. The incursion and its size are invented.
-format: 8
+format: 9
 title: "Across the Afghan border, 2021"
 summary: >-
   A month after the fall of Kabul, 6,000 fighters cross into Tajikistan. This is the crisis for which KSOR was founded, and Russia

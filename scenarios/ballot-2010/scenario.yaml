@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: the amendments of December 2010 are in force a month before Osh, and the council counts votes.
-format: 8
+format: 9
 id: ballot-2010
 title: "June 2010 under a ballot"
 summary: >-

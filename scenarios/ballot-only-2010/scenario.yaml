@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: the council counts votes a month before Osh. What the treaty covers stays as it was until December.
-format: 8
+format: 9
 id: ballot-only-2010
 title: "June 2010 with a ballot and the old law"
 summary: "Two thirds are enough from May 2010 on, but trouble at home is still a domestic affair. Then Osh burns."

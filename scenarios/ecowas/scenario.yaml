@@ -3,7 +3,7 @@
 # `alliances.yaml` in a source means the record of other alliances (scenarios/real-timeline/record/alliances); "background" is
 # general
 # knowledge that nobody looked up; every index from 0 to 1 is a judgement.
-format: 8
+format: 9
 id: ecowas
 title: "Who keeps order in West Africa? ECOWAS, 1990 to 2024"
 premise: >-

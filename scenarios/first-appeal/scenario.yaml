@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The tutorial: one ally's appeal, then your own. Its texts do the teaching. See README.md.
-format: 8
+format: 9
 id: first-appeal
 title: "Tutorial: one good turn"
 summary: "Five minutes: an ally asks for your troops, and then you ask for its."

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: in September 2020 the attack falls on the recognised land of Armenia too, so that Article 4 has to be read.
-format: 8
+format: 9
 id: karabakh-2020-article-4
 title: "Karabakh 2020 as a case of Article 4"
 summary: >-

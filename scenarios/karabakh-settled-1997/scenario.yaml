@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One change: the peace plan of 1997 is signed, and the president who accepted it stays in office.
-format: 8
+format: 9
 id: karabakh-settled-1997
 title: "Karabakh settled in 1997"
 summary: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A start with summits: Kazakhstan in the year before the rising of January 2022. See README.md.
-format: 8
+format: 9
 id: kazakhstan-2021
 title: "Kazakhstan: whose side are they on?"
 summary: "You have the title, and the old guard has the guns. There is one year to make five allies take your side."

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The smallest calendar of summits: Kyrgyzstan between the two raids on Batken. See README.md.
-format: 8
+format: 9
 id: kyrgyzstan-2000
 title: "Kyrgyzstan: before the snow melts"
 summary: "Last summer's raiders will be back in August. You have two visits and one summit to win your allies."

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: NATO accepts these applicants. Georgia is asked in 2004, Armenia after 2020.
-format: 8
+format: 9
 id: nato-georgia-armenia
 title: "NATO asks Georgia and Armenia"
 summary: >-

@@ -2,7 +2,7 @@
 # NATO, 1990 to 2024. README.md describes the setting and what is simulated. `alliances.yaml` in a source means the record of
 # other alliances
 # (scenarios/real-timeline/record/alliances); "background" is general knowledge that nobody looked up.
-format: 8
+format: 9
 id: nato
 title: "One for all, all for lunch: NATO, 1990 to 2024"
 premise: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A start with summits: Nicaragua in the fourteen months before the rebels of Nicoya return. See README.md.
-format: 8
+format: 9
 id: nicaragua-2012
 title: "Nicaragua: twenty-five days"
 premise: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One change: Ukraine's government does not fall in February 2014.
-format: 8
+format: 9
 id: no-maidan-2014
 title: "2014 without the Maidan"
 summary: "The protests of November 2013 die down, and Viktor Yanukovych stays in office."

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: in April 1999 nobody has to sign again.
-format: 8
+format: 9
 id: no-renewal-1999
 title: "1999 without a renewal"
 summary: >-

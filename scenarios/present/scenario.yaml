@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The real timeline with a longer span, and a game that starts where its record ends. README.md describes the setting.
-format: 8
+format: 9
 id: present
 title: "The present, 2026 to 2035"
 summary: >-

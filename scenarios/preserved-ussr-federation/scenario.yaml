@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The second start of the preserved Union: no coup comes, and the tighter treaty of August 1991 is signed by nine.
-format: 8
+format: 9
 id: preserved-ussr-federation
 title: "The preserved Union as a federation of nine, 1991 to 2024"
 premise: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The Union that was signed after all. README.md describes the setting, the files and the sources.
-format: 8
+format: 9
 id: preserved-ussr
 title: "The preserved Union, 1991 to 2024"
 premise: >-

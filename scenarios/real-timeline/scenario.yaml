@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The real timeline: the Collective Security Treaty and its Organization, 1992 to 2024. README.md describes the setting and the
 # files.
-format: 8
+format: 9
 id: real-timeline
 title: "The Collective Security Treaty, 1992 to 2024"
 premise: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A short start: Russia answers three allies' appeals, and then makes its own. See README.md.
-format: 8
+format: 9
 id: russia-2021
 title: "Russia: the last free brigade"
 summary: "The army is bound for Ukraine. Three allies want the one brigade that is not, and then you want theirs."

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A start with summits: Siberia in the twenty months before Imperial China attacks Manchuria. See README.md.
-format: 8
+format: 9
 id: siberia-2012
 title: "Siberia: who will die for Manchuria?"
 premise: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A short start: Siberia answers three allies' appeals with its spare convoy, and then asks for help in Manchuria. See README.md.
-format: 8
+format: 9
 id: siberia-convoy
 title: "Siberia: the spare convoy"
 summary: "One convoy can supply your brigade in the Caribbean, or fill the depots in Manchuria."

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # The setting of 1983: Doomsday, from the day on which a new alliance is proposed at Krasnoyarsk. README.md describes the setting
 # and the files.
-format: 8
+format: 9
 id: siberia
 title: "The alliance of Krasnoyarsk, 2009 to 2020 (1983: Doomsday)"
 premise: >-

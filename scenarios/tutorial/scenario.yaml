@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A year among six invented states: every occasion that an alliance is for, once. README.md describes each.
-format: 8
+format: 9
 id: tutorial
 title: "The Compact"
 summary: >-

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # What if the partners intervene in Ukraine? From just before the invasion, February 2022, to the end of 2025. README.md describes
 # the setting.
-format: 8
+format: 9
 id: ukraine-intervention
 title: "Would the partners go to Ukraine? 2022 to 2025"
 summary: >-

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A short start of the preserved Union: Kazakhstan answers three appeals to the CSTO, and then its north rises. See README.md.
-format: 8
+format: 9
 id: union-1996
 title: "Kazakhstan: who pays the soldiers?"
 summary: "Every tour of your brigade comes out of the wages of the army that guards your north."

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A start with summits of the preserved Union: Kazakhstan in the nine months before its north rises. See README.md.
-format: 8
+format: 9
 id: union-kazakhstan-1995
 title: "Kazakhstan: whose north is it?"
 summary: "The Union was your idea. In October you will learn whether it defends a republic against Russians."

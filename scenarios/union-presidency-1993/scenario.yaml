@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # A start with summits of the preserved Union: its presidency in the nine months before the army mutinies. See README.md.
-format: 8
+format: 9
 id: union-presidency-1993
 title: "The Union: who pays the army?"
 summary: >-

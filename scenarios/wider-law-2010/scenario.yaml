@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # One thing changed: the treaty covers threats from within a month before Osh. The council still decides by consensus.
-format: 8
+format: 9
 id: wider-law-2010
 title: "June 2010 under the wider law"
 summary: "The amendments of December 2010 come in May. Everybody must still agree. Then Osh burns."

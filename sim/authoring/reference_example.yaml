@@ -1,6 +1,6 @@
 # An invented scenario that uses every kind of mapping. The format reference shows the first use of each.
 
-format: 8
+format: 9
 id: every-section
 title: Two rivers and a treaty
 span: {from: 2000-01-01, to: 2003-12-31}

@@ -1,6 +1,6 @@
 # The mappings that reference_example.yaml cannot have, because a calendar has either summits or appeals.
 
-format: 8
+format: 9
 id: every-appeal
 title: Two rivers and a brigade
 extends: reference_example.yaml

@@ -168,7 +168,7 @@ def test_a_draft_is_upgraded_and_its_comments_stay(tmp_path, capsys):
     assert main(["upgrade", str(path)]) == 0
     assert "nothing to do" in capsys.readouterr().out
     assert path.read_text(encoding="utf-8") == text
-    assert text.count("# what the force is for") == 1 and "format: 8\n" in text
+    assert text.count("# what the force is for") == 1 and "format: 9\n" in text
 
 
 def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
@@ -178,11 +178,11 @@ def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
     found = upgraded(str(tmp_path))
     assert [len(one.changes) for one in found] == [3, 14]
     assert main(["upgrade", str(tmp_path)]) == 0
-    assert "format: 8 # a draft" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
+    assert "format: 9 # a draft" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
     assert load(tmp_path).scenario.organisations["PACT"].charter.votes["use_of_force"].quorum == 0.66
 
 
-@pytest.mark.parametrize("text", ["format: 9\nid: a\n", "format: one\nid: a\n", "- a\n", "a: [\n"])
+@pytest.mark.parametrize("text", ["format: 99\nid: a\n", "format: one\nid: a\n", "- a\n", "a: [\n"])
 def test_what_cannot_be_upgraded_is_told_and_left_alone(text, tmp_path, capsys):
     path = tmp_path / "world.yaml"
     path.write_text(text, encoding="utf-8")

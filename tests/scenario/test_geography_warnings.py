@@ -12,7 +12,7 @@ from sim.scenario.skipped_entries import skipped_entries
 
 pytestmark = pytest.mark.extended
 
-HEAD = "format: 8\nextends: real-timeline\nstart: 2023-03-01\n"
+HEAD = "format: 9\nextends: real-timeline\nstart: 2023-03-01\n"
 WAR = "events: {war: {at: 2023-05-01, crisis: {kind: aggression, target: KAZ, by: CHN, places: {%s}}}}"
 GATE = "gate: {kind: crossing, at: [80.38, 44.22], km: 2}, "
 
@@ -104,6 +104,6 @@ def test_the_copy_of_a_shipped_scenario_draws_no_warning_about_geography(name):
 
 
 def test_only_the_full_check_has_the_note_on_later_bookmarks():
-    text = "format: 8\nextends: real-timeline\nevents: {e: {at: 1996-01-01, do: [{shift: {stability: RUS, by: 0.1}}]}}"
+    text = "format: 9\nextends: real-timeline\nevents: {e: {at: 1996-01-01, do: [{shift: {stability: RUS, by: 0.1}}]}}"
     report = report_text(text, "mine.yaml")
     assert any("bookmarks" in note for note in report.notes) and not report.brief_notes

@@ -49,7 +49,7 @@ def test_an_old_file_loads_unchanged_and_equals_the_upgraded_file(tmp_path):
     scenario = load(path).scenario
     assert path.read_text(encoding="utf-8") == OLD
     charter = scenario.organisations["PACT"].charter
-    assert (scenario.format, charter.days, charter.votes["accession"].rule) == (8, 9, "unanimity")
+    assert (scenario.format, charter.days, charter.votes["accession"].rule) == (9, 9, "unanimity")
     assert without_cards(path) == scenario
     assert outlines([str(path)])[0].id == "old"
     written(*upgraded(str(path)))

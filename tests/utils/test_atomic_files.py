@@ -56,7 +56,7 @@ def test_everything_is_written_on_a_share_that_can_do_less(share, tmp_path, monk
     draft = tmp_path / "draft.yaml"
     draft.write_text(MINIMAL.read_text(encoding="utf-8").replace("format: 2\n", ""), encoding="utf-8")
     written(upgraded(str(draft))[0])
-    assert draft.read_text(encoding="utf-8").count("format: 8\n") == 1
+    assert draft.read_text(encoding="utf-8").count("format: 9\n") == 1
     out = tmp_path / "out"
     assert main(["batch", str(MINIMAL), "--runs", "3", "--out", str(out)]) == 0
     assert (out / "card.json").exists()

@@ -74,7 +74,7 @@ def test_upgrade_keeps_permissions_and_links(tmp_path):
     (folder / "real.yaml").chmod(0o600)
     (folder / "more.yaml").chmod(0o664)
     assert main(["upgrade", str(folder)]) == 0
-    assert (folder / "scenario.yaml").is_symlink() and (folder / "real.yaml").read_bytes().startswith(b"format: 8")
+    assert (folder / "scenario.yaml").is_symlink() and (folder / "real.yaml").read_bytes().startswith(b"format: 9")
     assert (folder / "more.yaml").samefile(tmp_path / "twin.yaml") and (tmp_path / "twin.yaml").read_bytes() != MORE.encode()
     assert [(folder / name).stat().st_mode & 0o777 for name in ("real.yaml", "more.yaml")] == [0o600, 0o664]
     assert not [*tmp_path.rglob("*part")]

@@ -1,4 +1,4 @@
-format: 8
+format: 9
 id: majority
 title: Majority voting on force
 extends: real-timeline

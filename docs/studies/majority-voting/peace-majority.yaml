@@ -1,4 +1,4 @@
-format: 8
+format: 9
 id: peace-majority
 title: No invasion of Ukraine, and majority voting on force
 extends: majority.yaml

@@ -1,4 +1,4 @@
-format: 8
+format: 9
 id: peace
 title: No invasion of Ukraine
 extends: real-timeline

@@ -1,4 +1,4 @@
-format: 8
+format: 9
 id: placebo
 title: Majority voting on sanctions
 extends: real-timeline

@@ -3,7 +3,7 @@
 #   article4 check NAME           report every error with its location
 #   article4 run NAME             simulate one run and print its events
 #   article4 check --expect NAME  check the expected outcomes (the `expect` block below)
-format: 8
+format: 9
 id: NAME
 title: A treaty between neighbours
 summary: Two states have a treaty. A third has a quarrel with the smaller one.

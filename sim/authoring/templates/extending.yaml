@@ -3,7 +3,7 @@
 #   article4 batch NAME             who asks, how each state votes, what comes, and how it ends
 #   article4 compare NAME --ballot  the same under consensus and under a majority
 #   article4 watch NAME             one history; `article4 play NAME` seats you in it
-format: 8
+format: 9
 extends: PARENT
 start: START  # the recorded course until here
 play: TARGET

@@ -214,7 +214,8 @@ STEPS: tuple[MigrationStep, ...] = (
     MigrationStep(4, "parameters are added and retired", lambda files: ()),
     MigrationStep(5, "parameters are added", lambda files: ()),
     MigrationStep(6, "the keys of fronts are added", lambda files: ()),
-    MigrationStep(7, "a leader's character is added", lambda files: _say_format(files, FORMAT)),
+    MigrationStep(7, "a leader's character is added", lambda files: ()),
+    MigrationStep(8, "keys of questions and rulers are added", lambda files: _say_format(files, FORMAT)),
 )
 """The migration steps, indexed by the format that each starts from."""
 if tuple(step.of for step in STEPS) != tuple(range(FORMAT)):

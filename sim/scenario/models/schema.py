@@ -46,6 +46,7 @@ from sim.scenario.models.resources import Amount, BudgetEntry, GarrisonEntry, Ro
 from sim.scenario.models.rungs import StandingForce
 from sim.scenario.models.threads import ThreadEntry
 from sim.scenario.models.triggers import Hazard, Hooked, RateEntry
+from sim.scenario.reader.formats import FORMAT
 
 
 class Capital(Located):
@@ -344,8 +345,8 @@ Dotted = Annotated[str, AfterValidator(_dotted)]
 class Scenario(Strict):
     """A whole scenario."""
 
-    format: Literal[2, 3, 4, 5, 6, 7, 8] = Field(
-        description="version of this file format: write 7. Older files still load, and `article4 upgrade` rewrites them"
+    format: Literal[2, 3, 4, 5, 6, 7, 8, 9] = Field(
+        description=f"version of this file format: write {FORMAT}. Older files still load, and `article4 upgrade` rewrites them"
     )
     id: Identifier = Field(description="with `extends`, by default the name of the file or folder")
     title: Text = Field(description="with `extends`, by default its id")

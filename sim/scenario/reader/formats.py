@@ -1,6 +1,6 @@
 """The numbers of the scenario format."""
 
-FORMAT = 8
+FORMAT = 9
 """The current format, which `article4 upgrade` writes."""
 FIRST_WITH_NEW_KEYS = 4
 """From this format on, formats differ only in their parameters and in added keys."""

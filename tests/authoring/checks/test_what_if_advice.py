@@ -50,10 +50,10 @@ def only_fault(text, *overrides):
 def what_if(tmp_path):
     """Write a file that extends a small living world, whose record ends before its span."""
     (tmp_path / "world.yaml").write_text(WORLD, encoding="utf-8")
-    (tmp_path / "future.yaml").write_text("format: 8\nextends: world.yaml\ndiverges: 2001-07-01\n", encoding="utf-8")
+    (tmp_path / "future.yaml").write_text("format: 9\nextends: world.yaml\ndiverges: 2001-07-01\n", encoding="utf-8")
 
     def write(lines, parent="world"):
-        (tmp_path / "mine.yaml").write_text(f"format: 8\nextends: {parent}.yaml\n{lines}\n", encoding="utf-8")
+        (tmp_path / "mine.yaml").write_text(f"format: 9\nextends: {parent}.yaml\n{lines}\n", encoding="utf-8")
         return str(tmp_path / "mine.yaml")
 
     return write

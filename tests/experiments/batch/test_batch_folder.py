@@ -217,10 +217,10 @@ def test_a_spoilt_card_is_an_unknown_batch(tmp_path):
 def test_results_of_a_later_version_are_refused_by_name(tmp_path):
     perform(start_of(MINIMAL), tmp_path, 2)
     card = json.loads((tmp_path / CARD).read_text(encoding="utf-8"))
-    (tmp_path / CARD).write_text(json.dumps({**card, "format": 8}), encoding="utf-8")
-    with pytest.raises(BatchError, match="results of format 8, of a later version of Article 4; this one reads format 7"):
+    (tmp_path / CARD).write_text(json.dumps({**card, "format": 9}), encoding="utf-8")
+    with pytest.raises(BatchError, match="results of format 9, of a later version of Article 4; this one reads format 8"):
         Folder(tmp_path, request_for(start_of(MINIMAL), 2)).open(replace=False)
-    assert json.loads((tmp_path / "timing.json").read_text(encoding="utf-8"))["format"] == 7
+    assert json.loads((tmp_path / "timing.json").read_text(encoding="utf-8"))["format"] == 8
 
 
 def test_a_file_in_the_way_and_a_folder_that_cannot_be_made(tmp_path):

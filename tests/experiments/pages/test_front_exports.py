@@ -10,7 +10,7 @@ from sim.experiments.pages.report import drawings_of, tables_of
 from sim.game.briefs.war_reports import in_sentence
 
 NAMES = ["Posyolok imeni Dzhaloliddina Rumi", "Posyolok imeni Dzhaloliddina Balkhi"]
-WAR = f"""format: 8
+WAR = f"""format: 9
 extends: real-timeline
 start: 2023-03-01
 states:

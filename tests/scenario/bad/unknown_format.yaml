@@ -1,5 +1,5 @@
 # expect: unknown_format.yaml:2:9: error: format must be from 1 to 8, not the number 9: this version reads no other [unknown-format]
-format: 9
+format: 99
 id: broken
 title: {en: "Broken"}
 span: {from: 2000-01-01, to: 2001-12-31}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../scenario.schema.json
 # Sixteen fights elsewhere, as anybody could have described them on their first day. Their outcomes are in record/decisions.yaml;
 # README.md says how they were chosen and coded. Written before the first of them was run, by a model that knew their ends.
-format: 8
+format: 9
 id: other-fights
 title: {en: "Fights that no rule was set against"}
 summary:
