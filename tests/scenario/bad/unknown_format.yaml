@@ -1,4 +1,4 @@
-# expect: unknown_format.yaml:2:9: error: format must be from 1 to 8, not the number 9: this version reads no other [unknown-format]
+# expect: unknown_format.yaml:2:9: error: format must be from 1 to 9, not the number 99: this version reads no other [unknown-format]
 format: 99
 id: broken
 title: {en: "Broken"}
