@@ -46,6 +46,7 @@ from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
+from sim.scenario.reader.discovery import unambiguous
 from sim.scenario.record.late_start import build_at_start
 from sim.scenario.record.recorded_decisions import RecordError
 from sim.utils.input_files import protecting_inputs
@@ -85,12 +86,9 @@ def run(
         ScenarioError: The scenario or an override is invalid.
         ValueError: Another argument is invalid.
     """
-    loaded = load(world, as_texts(change))
-    for warning in loaded.warnings:
-        Display().warn(warning.render())
-    start = build_at_start(loaded, crises=crises, uncertain=uncertainty(uncertain))
+    start = build_at_start(load(_name(world), as_texts(change)), crises=crises, uncertain=uncertainty(uncertain))
     if as_recorded_until is not None:
-        start = batches.follow_record(start, os.fspath(world), str(as_date(as_recorded_until, "--from")))
+        start = batches.follow_record(start, _name(world), str(as_date(as_recorded_until, "--from")))
     start, _ = with_agents(start, agents)
     rows, names = [], start.names
     narrator = Narrator(start.scenario, names, seed, start.space.world)
@@ -160,7 +158,7 @@ def batch(
         ValueError: Another argument is invalid.
     """
     options = RunOptions(runs, seed, crises, uncertainty(uncertain), series, _iso(as_recorded_until, "--from"))
-    planned = batches.plan(os.fspath(world), as_texts(change), options, Display(), agents)
+    planned = batches.plan(_name(world), as_texts(change), options, Display(), agents)
     (folder, owner), way = _folder(out, shard), _execution(jobs, fresh, cluster, shard)
     if shard is not None:
         batches.run_partition(planned, folder, folder, Display(), way)
@@ -168,8 +166,8 @@ def batch(
     batches.run_batch(*planned, folder, Display(), way)
     results = Results(folder, owner)
     if out is not None:  # nobody opens the page of a temporary folder
-        compare_batch_with_parent(os.fspath(world), planned, folder, results.summary, Display(), agents, may_run=False)
-        write_result_page(folder, Display().warn, results.summary, os.fspath(world))
+        compare_batch_with_parent(_name(world), planned, folder, results.summary, Display(), agents, may_run=False)
+        write_result_page(folder, Display().warn, results.summary, _name(world))
     return results
 
 
@@ -294,7 +292,7 @@ def merge(folder: World, *, out: World | None = None, world: World | None = None
     `world` replaces the scenario copy of a batch. Raises BatchError if partitions are missing or do not belong together.
     """
     target = Path(out or folder)
-    merged = partitions.merge(Path(folder), target, None if world is None else os.fspath(world), Display())
+    merged = partitions.merge(Path(folder), target, None if world is None else _name(world), Display())
     if isinstance(merged, dict | ComparisonResult):
         write_result_page(target, Display().warn, merged if isinstance(merged, dict) else None)
     if isinstance(merged, dict):
@@ -324,7 +322,7 @@ def pack(folder: World, *, out: World | None = None, worlds: Mapping[str, World]
 
     `worlds` gives scenario paths by id, for old results without a copy. Raises BatchError without finished results.
     """
-    return replication.pack(Path(folder), _path(out), {name: os.fspath(one) for name, one in (worlds or {}).items()}, Display())
+    return replication.pack(Path(folder), _path(out), {name: _name(one) for name, one in (worlds or {}).items()}, Display())
 
 
 def unpack(
@@ -370,7 +368,7 @@ def hindcast(
         BatchError: The scenario has no record and `record` is not given.
         OSError: The record cannot be read.
     """
-    start = build(load(world))
+    start = build(load(_name(world)))
     file = Path(record) if record is not None else record_of(str(world))
     occasions = read_occasions(file)
     questions = questions_of(start, occasions, file)
@@ -409,7 +407,7 @@ def forecast(
         ValueError: The scenario has no living history, `until` is within its record, an option is invalid, or a run fails.
     """
     options, last = RunOptions(runs, seed, uncertain=uncertainty(uncertain)), as_date(until, "--until")
-    name, seeds = os.fspath(world), range(seed, seed + runs)
+    name, seeds = _name(world), range(seed, seed + runs)
     loaded = forecasts.load_for_forecast(name, last, as_texts(change))
     result = forecasts.forecast(name, loaded, last, seeds, uncertain=options.uncertain, jobs=jobs or usable_cores())
     types = [pl.String] * 3 + [pl.Date] + [pl.Float64] * 5
@@ -442,8 +440,12 @@ def _iso(day: Day | None, option: str) -> str | None:
     return None if day is None else as_date(day, option).isoformat()
 
 
+def _name(world: World) -> str:
+    return unambiguous(os.fspath(world))
+
+
 def _names(worlds: Sequence[World]) -> tuple[str, ...]:
-    return tuple(os.fspath(world) for world in worlds)
+    return tuple(_name(world) for world in worlds)
 
 
 def _path(path: World | None) -> Path | None:

@@ -1,13 +1,11 @@
 """The model's parameters as attributes that can be read, but not changed."""
 
 import numbers
-import warnings
 from typing import Any
 
 from sim.rules.engine.run import Run
 from sim.rules.world.parameters import PARAMETERS
 from sim.rules.world.uncertainty import VALUE
-from sim.utils.input_warnings import InputWarning
 
 NAMES = frozenset(parameter.name for parameter in PARAMETERS)
 
@@ -16,21 +14,18 @@ class ParameterAttributes:
     """Gives a model an attribute for each parameter, such as `vote_habit`.
 
     The order log belongs to one set of values, so a run cannot change them. A subclass may store the value that it passed to
-    the model, or anything that is not a number, under a parameter's name. For another number it gets a warning and no error,
-    because a subclass written for 0.2.0 may use such a name for a number of its own.
+    the model, or anything that is not a number, under a parameter's name.
     """
 
     _run: Run
 
     def _check_parameter(self, name: str, value: Any) -> None:
-        """Raise AttributeError for a number that the run does not use; in a user's subclass, warn of it."""
+        """Raise AttributeError for a number that the run does not use."""
         used = _value_in(self._run, name)
         if not isinstance(value, numbers.Real) or isinstance(value, bool) or value == used:
             return
         message = f"{name} is a parameter, and is {used:g} for the whole of this run: create the model with `{name}={value}`"
-        if type(self).__module__.startswith("sim."):
-            raise AttributeError(message)
-        warnings.warn(f"{message}, or give an attribute of your own another name", InputWarning, stacklevel=3)
+        raise AttributeError(f"{message}, or give an attribute of your own another name")
 
     def _check_stored_parameters(self) -> None:
         """Check the values that a subclass has set in its class body, or before it called the constructor."""

@@ -5,7 +5,6 @@ import hashlib
 import numbers
 import os
 import re
-import warnings
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import replace
@@ -19,13 +18,12 @@ from sim.rules.engine.run import Run
 from sim.rules.world.buffer import laid, plan
 from sim.rules.world.layout import Setting
 from sim.rules.world.parameters import PARAMETERS, SETTING
-from sim.rules.world.params.retired import RETIRED
 from sim.rules.world.uncertainty import VALUE
 from sim.scenario.build import Start
 from sim.scenario.load import load
+from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.portable_start import Opening, opening_from_buffers, opening_of
-from sim.scenario.validation.check_geography import GEOGRAPHY_CODES
-from sim.utils.input_warnings import InputWarning
+from sim.scenario.reader.discovery import unambiguous
 
 BY_NAME = {parameter.name: parameter for parameter in PARAMETERS}
 
@@ -81,13 +79,7 @@ def start_of(
     """
     if isinstance(scenario, Start):
         return opening_of(scenario)
-    loaded = load(scenario, overrides)
-    for warning in loaded.warnings:
-        if warning.key == "retired-parameter":
-            warnings.warn(warning.render(), FutureWarning, stacklevel=2)
-        elif warning.key in GEOGRAPHY_CODES:
-            warnings.warn(warning.render(), InputWarning, stacklevel=2)
-    return built_once(loaded, crises, uncertain)
+    return built_once(load(unambiguous(os.fspath(scenario)), overrides), crises, uncertain)
 
 
 def opened(scenario: "str | os.PathLike[str] | Opening | Start", crises: str, uncertain: bool) -> Opening:
@@ -108,7 +100,7 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
     """Return an initial state with other values of some model parameters, as a sweep sets them.
 
     Raises:
-        TypeError: A name is not a parameter.
+        TypeError: A name is not a parameter, or is a retired one.
         ValueError: A value is not a number within the parameter's range.
     """
     if not values:
@@ -116,6 +108,8 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
     buffer = opening.setting_buffer.copy()
     table = laid(Setting, buffer, plan(SETTING, dict(opening.space.drawn.sizes))).parameters
     for name, value in values.items():
+        if name in RETIRED_PARAMETERS:
+            raise TypeError(f"the parameter {name} is retired and would have no effect: leave it out")
         if name not in BY_NAME:
             near = get_close_matches(name, BY_NAME, 1)
             hint = f"did you mean {near[0]!r}?" if near else "`article4 show rules --numbers` lists the parameters"
@@ -126,8 +120,6 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
                 value = float(value)
         if not isinstance(value, numbers.Real) or not parameter.low <= float(value) <= parameter.high:
             raise ValueError(f"{name} must be a number from {parameter.low:g} to {parameter.high:g}, not {value!r}")
-        if parameter.source == RETIRED:
-            warnings.warn(f"the parameter {name} is retired and has no effect", InputWarning, stacklevel=2)
         table[name][VALUE] = value
     if np.array_equal(buffer, opening.setting_buffer):
         return opening

@@ -5,8 +5,6 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, POSSIBLE
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.game.cards.cabinet import Cabinet
 from sim.game.core.bookmarks import CAMPAIGN
@@ -21,6 +19,8 @@ from sim.game.turns.schedule import Schedule
 from sim.game.turns.table import Player, Table
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
 from sim.scenario.build import Start
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, POSSIBLE
 from sim.scenario.reader.document import KeyPath
 
 PLAYERS: dict[str, Callable[[int], Player]] = {

@@ -9,8 +9,6 @@ from collections.abc import Iterator
 
 from pydantic import BaseModel
 
-from sim.authoring.checks.diagnostic_codes import ENTRIES
-from sim.authoring.checks.finding import LAYERS
 from sim.authoring.field_descriptions import models
 from sim.authoring.reference_examples import cut_examples
 from sim.authoring.reference_types import NAMED_TYPES, describe_type, heading_of, link_to, quote_all
@@ -21,7 +19,9 @@ from sim.authoring.shared_definitions import Schema
 from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, NAMED_VALUES
 from sim.scenario.bytecode.expression_quantifiers import OVER
+from sim.scenario.diagnostic_codes import ADVISED, ANSWERED, REFUSED
 from sim.scenario.geography.map_regions import lands
+from sim.scenario.lint.finding import LAYERS
 from sim.scenario.models.effects import EFFECTS, EffectBody
 from sim.scenario.models.introspection import Shape, fields_of
 from sim.scenario.models.objectives import DIFFICULTIES
@@ -264,12 +264,11 @@ def _lands() -> Iterator[str]:
 
 
 def _diagnostics() -> Iterator[str]:
-    """Yield the diagnostic codes by stage."""
-    for layer in LAYERS:
-        yield f"## {layer.capitalize()}\n\n| Code | Meaning | Fix |\n| --- | --- | --- |"
-        for entry in ENTRIES:
-            if entry.layer == layer:
-                yield f'| <a id="{entry.key}"></a>`{entry.key}` | {_cell(entry.meaning)} | {_cell(entry.remedy)} |'
+    """Yield the diagnostic codes by class."""
+    for heading, entries in (("Refused", REFUSED), ("Said in the answer", ANSWERED), ("Advice", ADVISED)):
+        yield f"## {heading}\n\n| Code | Stage | Meaning | Fix |\n| --- | --- | --- | --- |"
+        for key, layer, meaning, remedy in sorted(entries, key=lambda entry: LAYERS.index(entry.layer)):
+            yield f'| <a id="{key}"></a>`{key}` | {layer} | {_cell(meaning)} | {_cell(remedy)} |'
         yield ""
 
 

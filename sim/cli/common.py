@@ -15,7 +15,7 @@ import typer
 from sim.cli.output import print_notice
 from sim.experiments.drivers.options import OptionError
 from sim.utils.exit_codes import INTERRUPTED
-from sim.utils.input_warnings import showing_input_warnings, warn_about_input
+from sim.utils.input_warnings import showing_input_warnings
 
 DONE, FAULT, USAGE = 0, 1, 2
 """Exit codes: success; invalid input or failed run; usage error. 130 means interrupted, with finished work saved."""
@@ -32,7 +32,7 @@ def telling(function: Callable[..., int | None]) -> Callable[..., None]:
         try:
             with showing_input_warnings(print_notice):
                 for name in _scenario_arguments(options):
-                    _warn_of_namesake(name)
+                    _refuse_namesake(name)
                 code = function(*arguments, **options)
         except KeyboardInterrupt:
             print_notice("interrupted")
@@ -54,13 +54,12 @@ def _scenario_arguments(options: dict[str, Any]) -> list[str]:
     return [name for one in given for name in (one if isinstance(one, list) else [one]) if isinstance(name, str)]
 
 
-def _warn_of_namesake(name: str) -> None:
-    """Warn if a name is taken for a shipped or installed scenario, although a file in this folder has it too."""
+def _refuse_namesake(name: str) -> None:
+    """Raise ScenarioError if a name is that of a shipped or installed scenario, and of a file in this folder too."""
     if any(os.path.isfile(name + ending) for ending in ("/scenario.yaml", ".yaml", ".yml")):  # nothing is imported otherwise
-        from sim.scenario.reader.discovery import namesake_here
+        from sim.scenario.reader.discovery import unambiguous
 
-        if (own := namesake_here(name)) is not None:
-            warn_about_input(f"warning: {name} is read as the scenario with that id; for the one in this folder, write ./{own}")
+        unambiguous(name)
 
 
 def report_failure(error: Exception) -> int | None:

@@ -19,16 +19,11 @@ FullScreen = Annotated[bool, typer.Option("--full-screen", help="Use full screen
 Size = Annotated[str, typer.Option("--size", help="Size of the window in pixels, WIDTHxHEIGHT.")]
 
 
-def show_warnings(scenario: str) -> None:
-    """Print the warnings of a user's scenario. The window shows its errors, and does not wait for a shipped one to load."""
-    from sim.scenario.reader.discovery import find, shipped_id
+def require_scenario(scenario: str) -> None:
+    """Raise ScenarioError for a name that leads nowhere, before a window opens on it. The window shows all other errors."""
+    from sim.scenario.reader.discovery import find
 
-    if shipped_id(find(scenario)) is None:  # a name that leads nowhere is reported before a window opens on it
-        from sim.scenario.load import examine
-
-        loaded = examine(scenario).loaded
-        for warning in loaded.warnings if loaded else ():
-            print_notice(warning.render())
+    find(scenario)
 
 
 def run_window(size: str, is_full: bool, open_screens: Callable[["App"], None]) -> int:

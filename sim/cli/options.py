@@ -87,13 +87,13 @@ def with_own_agents(start: "Start", agents: list[str] | None) -> "Start":
 
 
 @gc_paused()
-def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None, quiet: bool) -> "Start":
-    """Return a scenario's initial state, printing its warnings unless quiet."""
+def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncertain: str | None) -> "Start":
+    """Return a scenario's initial state. Its warnings are part of the result, so `--quiet` does not hide them."""
     preload_rules()
     from sim.scenario.record.late_start import at_start
     from sim.scenario.start_cache import start_for_runs
 
-    return at_start(start_for_runs(scenario, overrides or (), crises.value, uncertainty(uncertain), quiet))
+    return at_start(start_for_runs(scenario, overrides or (), crises.value, uncertainty(uncertain)))
 
 
 def preload_rules() -> None:

@@ -28,6 +28,7 @@ from sim.rules.orders.card_actions import Act
 from sim.rules.orders.order import Order as Order
 from sim.rules.vocab import kinds
 from sim.rules.world.layout import World
+from sim.scenario.reader.discovery import unambiguous
 
 AT_THE_DAY, AN_ANSWER, AN_EVENT, THE_END, A_FAULT = "day", "answer", "event", "end", "fault"
 """Why `advance` stopped: the day was reached, a player must decide, a requested event occurred, the game ended, or it failed."""
@@ -91,9 +92,14 @@ class Game(GameReadings):
             ValueError: A state, governor, bookmark or seed is invalid.
         """
         setup = Setup(
-            str(scenario), int(seed), dict(governors or {}), crises, uncertain, tuple(overrides), b"", bookmark, length,
-            tuple(known),
+            unambiguous(str(scenario)), int(seed), dict(governors or {}), crises, uncertain, tuple(overrides), b"", bookmark,
+            length, tuple(known),
         )  # fmt: skip
+        return cls.of(setup)
+
+    @classmethod
+    def of(cls, setup: Setup) -> "Game":
+        """Like `start`, for a scenario that was picked from a list, so that a file with the name of its id does not matter."""
         game = cls(GameStart(setup))
         game.govern_by_computer()
         return game

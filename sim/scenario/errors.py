@@ -59,6 +59,8 @@ class Diagnostic:
     source_line: str | None = None
     path: tuple[str | int, ...] = field(default=(), compare=False)
     """The key path in the merged scenario, where it is known."""
+    lift: str | None = field(default=None, compare=False)
+    """The comment with which an author who means it can run the scenario despite this error."""
 
     def render(self, confidence: str = "") -> str:
         """Format the diagnostic: `file:line:column: error: message [key]`, then source line, caret and suggestion.
@@ -72,6 +74,8 @@ class Diagnostic:
             lines += _excerpt(self.source_line, self.place.column)
         if self.suggestion is not None:
             lines.append(f"  {_shown(replace_cache_paths(self.suggestion))}")
+        if self.lift is not None:
+            lines.append(f"  if it is meant, end the line with: {self.lift}")
         return "\n".join(lines)
 
     def _address(self) -> str:

@@ -8,7 +8,7 @@ import os
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +16,10 @@ from pydantic import BaseModel, field_validator
 
 from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.errors import Diagnostic, ScenarioError
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import folded
+from sim.scenario.lint.side_effects import without_side_effects
+from sim.scenario.merging.authorship import OPTION
 from sim.scenario.merging.crisis_defaults import derive_crisis_defaults
 from sim.scenario.merging.diagnosis import diagnose
 from sim.scenario.merging.extends import (
@@ -42,21 +46,24 @@ from sim.scenario.migration.retired import drop_retired_parameters
 from sim.scenario.models.common import Text
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario, Span
+from sim.scenario.origin_note import is_stored_copy
 from sim.scenario.reader.attachments import BORDERS, PUBLISHED_MAP
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import find
-from sim.scenario.reader.document import IDENTIFIER, FileDocument, KeyPath, Places
+from sim.scenario.reader.document import IDENTIFIER, Document, FileDocument, KeyPath, Places
 from sim.scenario.reader.formats import FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.ignore_comments import without_ignored
 from sim.scenario.reader.installed import installed
 from sim.scenario.reader.merged_source import MergedSource, merge_documents, with_files
 from sim.scenario.result_cache import cached_result
+from sim.scenario.treatment import answered, is_authors_file, refused
 from sim.scenario.validation.error_grouping import group_diagnostics
 from sim.scenario.validation.misread_values import find_misread_values
 from sim.scenario.validation.risks import is_kept_current
 from sim.scenario.watched_files import WatchedFiles
 from sim.utils.gc_control import gc_paused
 from sim.utils.input_files import note_input
+from sim.utils.input_warnings import warn_about_input
 from sim.utils.language.alphabet import ALPHABET
 from sim.utils.plain_data import Adapter
 
@@ -69,6 +76,7 @@ class LoadedScenario:
     names: Names
     script: Script
     warnings: tuple[Diagnostic, ...]
+    """What goes with each answer (`sim.scenario.treatment`)."""
     written: MergedSource
     file: Path | None
     overrides: tuple[str, ...]
@@ -88,10 +96,32 @@ class ExaminedScenario:
     """Set if there are no errors."""
     layers: tuple[Layer, ...] = ()
     """The files of the `extends` chain, base first."""
+    refusals: tuple[Diagnostic, ...] = ()
+    """Why it is not run, although it can be built."""
+
+    def documents(self) -> list[Document]:
+        """Return the files and overrides that were read, with those of which no value is left."""
+        sources = (*(layer.written for layer in self.layers), *filter(None, [self.written]))
+        return [*{id(document): document for source in sources for document in source.documents()}.values()]
+
+    def lint_context(self, is_examined: Callable[[str], bool] | None = None) -> LintContext | None:
+        """Return the input of the passes, or None if the structure is invalid."""
+        if self.scenario is None or self.written is None:
+            return None
+        unchanged = self.loaded and self.loaded.load_unchanged
+        return LintContext(
+            self.scenario,
+            self.written,
+            own=self.layers[-1].written,
+            layers=self.layers,
+            is_valid=self.loaded is not None,
+            load_unchanged=(lambda: unchanged(()).scenario) if unchanged else None,
+            is_examined=is_examined,
+        )
 
 
 def load(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) -> LoadedScenario:
-    """Load and validate a scenario.
+    """Load and validate a scenario in order to run it. Each of its `warnings` is issued as an `InputWarning`.
 
     Args:
         name_or_path: The id of a shipped or installed scenario, or the path of a folder or file.
@@ -101,14 +131,19 @@ def load(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) ->
         The valid scenario with its compiled script.
 
     Raises:
-        ScenarioError: The scenario is missing or invalid. The exception carries every diagnostic.
+        ScenarioError: The scenario is missing or invalid, or would not run as it is written. It has every diagnostic.
     """
+    return _admitted(examine(name_or_path, overrides))
+
+
+def load_as_written(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) -> LoadedScenario:
+    """Like `load`, but accept whatever can be built, to show a scenario or to repeat stored results."""
     return _sound(examine(name_or_path, overrides))
 
 
 def load_for_runs(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ()) -> LoadedScenario:
     """Like `load`, but without inherited cards where they cannot affect a run. Checking them is half of a variant's loading."""
-    return _sound(examine(name_or_path, overrides, is_played=False))
+    return _admitted(examine(name_or_path, overrides, is_played=False))
 
 
 class Outline(BaseModel):
@@ -148,7 +183,7 @@ def without_cards(name_or_path: str | os.PathLike[str]) -> Scenario:
         file = find(name_or_path)
         written, layers = read_with_parents(file, ReadContext(lambda section: section not in ("cards", "bookmarks")))
         return _sound(_examined(written, layers, file, (), partial(read_with_parents, file))).scenario
-    return load(name_or_path).scenario
+    return load_as_written(name_or_path).scenario
 
 
 def use_installed_fonts(id: str) -> None:
@@ -160,7 +195,7 @@ def use_installed_fonts(id: str) -> None:
 
 def load_text(text: str, name: str = "scenario", overrides: Iterable[str] = ()) -> LoadedScenario:
     """Load a scenario from a string, like `load`. `name` is the file name in messages. Raises ScenarioError."""
-    return _sound(examine_text(text, name, overrides))
+    return _admitted(examine_text(text, name, overrides))
 
 
 @gc_paused()
@@ -205,7 +240,7 @@ def load_extension(name_or_path: str, file: Path, title: str, overrides: Iterabl
         own.data.update(defaults | own.data | {"extends": parent.name})
         return read_extension(own, parent, context)
 
-    return _sound(_examine_mod(*read_merged(ReadContext()), None, tuple(overrides), read_merged))
+    return _admitted(_reviewed(_examine_mod(*read_merged(ReadContext()), None, tuple(overrides), read_merged)))
 
 
 @gc_paused()
@@ -240,7 +275,8 @@ def _examine_file(file: Path, overrides: tuple[str, ...], is_played: bool) -> Ex
     is_own = "cards" in layers[-1].written.data or any(override.startswith("cards") for override in overrides)
     if not (is_played or is_own or has_hidden_events(written)):
         written.drop(("cards",))
-    return _examine_mod(written, layers, file, overrides, partial(read_with_parents, file))
+    examined = _examine_mod(written, layers, file, overrides, partial(read_with_parents, file))
+    return _reviewed(examined, is_stored_copy(file))
 
 
 @gc_paused()
@@ -248,7 +284,7 @@ def examine_text(text: str, name: str = "scenario", overrides: Iterable[str] = (
     """Load a scenario like `load_text`, but return its diagnostics instead of raising them."""
     try:
         written, layers = read_text_with_parents(text, name)
-        return _examine_mod(written, layers, None, tuple(overrides), partial(read_text_with_parents, text, name))
+        return _reviewed(_examine_mod(written, layers, None, tuple(overrides), partial(read_text_with_parents, text, name)))
     except ScenarioError as error:
         return ExaminedScenario(error.faults)
 
@@ -258,6 +294,32 @@ def _sound(examined: ExaminedScenario) -> LoadedScenario:
     if examined.loaded is None:
         raise ScenarioError(examined.faults)
     return examined.loaded
+
+
+def _admitted(examined: ExaminedScenario) -> LoadedScenario:
+    """Return a scenario that runs as it is written, and issue its warnings. Raises ScenarioError for any other."""
+    loaded = _sound(examined)
+    if examined.refusals:
+        raise ScenarioError(examined.refusals)
+    for warning in loaded.warnings:
+        warn_about_input(warning.render())
+    return loaded
+
+
+def _reviewed(examined: ExaminedScenario, is_stored: bool = False) -> ExaminedScenario:
+    """Return a scenario with the refusals and warnings that its author's lines earn. Of a stored copy, only overrides count."""
+    is_examined = OPTION.__eq__ if is_stored else cache(is_authors_file)
+    loaded, view = examined.loaded, examined.lint_context(is_examined)
+    if loaded is None or view is None:
+        return examined
+    faults = examined.faults
+    if any(is_examined(name) for document in examined.documents() for name in document.file_names()):
+        from sim.scenario.lint.passes.registry import LOADING_PASSES, run_passes  # deferred: shipped scenarios need none
+
+        found = without_side_effects(run_passes(view, LOADING_PASSES), faults, examined.layers)
+        faults += tuple(finding.fault for finding in folded(found))
+    faults = without_ignored([one for one in faults if one.place is None or is_examined(one.place.file)], examined.documents())
+    return replace(examined, loaded=replace(loaded, warnings=answered(faults)), refusals=refused(faults))
 
 
 def _examine_mod(
@@ -292,7 +354,7 @@ def _examined(
     told = _told(_with_remedies(faults + found.faults, written, layers), layers)
     if found.scenario is None or found.names is None or found.script is None or any(one.severity == "error" for one in told):
         return ExaminedScenario(told, written, found.scenario, layers=layers)
-    loaded = LoadedScenario(found.scenario, found.names, found.script, without_ignored(told, written), written, file, overrides)
+    loaded = LoadedScenario(found.scenario, found.names, found.script, (), written, file, overrides)
     if found.scenario.history == "living" and is_kept_current(written):
         is_own = any(path == ("reference",) for _, path in applied) or written.value(("span", "from")) != first_day
         # Overrides are a what-if, unless they ask for a record of their own or begin history on another day.
@@ -386,7 +448,7 @@ def _told(faults: Iterable[Diagnostic], layers: tuple[Layer, ...]) -> tuple[Diag
 
 def _at_the_span(fault: Diagnostic, own: MergedSource) -> Diagnostic:
     """Move an error about an inherited date to the extending file's own span, where the author can fix it."""
-    if fault.key != "outside-span" or fault.severity != "error" or "span" not in own.data or fault.place is None:
+    if fault.key != "outside-span" or "span" not in own.data or fault.place is None:
         return fault
     hint = "override it with a value within this span, or with null if it is optional"
     return own.fault(fault.key, ("span",), f"{fault.message} (in {fault.place.file} line {fault.place.line})", hint)
@@ -394,5 +456,4 @@ def _at_the_span(fault: Diagnostic, own: MergedSource) -> Diagnostic:
 
 def _is_outlived(fault: Diagnostic, layers: tuple[Layer, ...]) -> bool:
     """Return whether this is about inherited content that a variant outlives, by narrowing the span or by ending a state."""
-    is_expected = fault.key == "ended-state" or (fault.severity == "warning" and fault.key == "outside-span")
-    return is_expected and is_inherited(fault, layers)
+    return fault.key in ("ended-state", "beyond-span") and is_inherited(fault, layers)

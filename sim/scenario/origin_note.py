@@ -8,17 +8,16 @@ import hashlib
 import json
 from collections.abc import Mapping
 from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
-from sim.scenario.load import LoadedScenario
-
+FOLDER = "scenario-used"
+"""The name of the copy's folder among results."""
 MARK = b"# Written by the author, as opposed to inherited: "
 
 
 def with_origin_note(text: bytes, note: Mapping[str, Any]) -> bytes:
-    """Return a flattened scenario that ends with a note, unless all parts of the note are empty."""
-    if not any(note.values()):
-        return text
+    """Return a flattened scenario that ends with a note."""
     content = json.dumps(note).encode()
     return text + MARK + content + b" " + _checksum(text, content) + b"\n"
 
@@ -28,17 +27,27 @@ def without_origin_note(text: bytes) -> bytes:
     return text.partition(b"\n" + MARK)[0] + b"\n" if b"\n" + MARK in text else text
 
 
-def read_origin_note(loaded: LoadedScenario, part: str) -> dict[str, Any]:
-    """Return one part of a scenario's note; {} if there is none, or if the file was edited since."""
-    if loaded.file is None or loaded.written.variants:
-        return {}
+def read_origin_note(file: Path | None) -> dict[str, Any] | None:
+    """Return the note of a main file; {} if there is none, and None if the file was edited since it was written."""
     with suppress(OSError, ValueError, RecursionError):
-        text, mark, line = loaded.file.read_bytes().replace(b"\r\n", b"\n").rpartition(MARK)
+        text, mark, line = (file.read_bytes() if file else b"").replace(b"\r\n", b"\n").rpartition(MARK)
         content, _, checksum = line.rstrip().rpartition(b" ")
-        note = json.loads(content) if mark and checksum == _checksum(text, content) else None
-        if isinstance(note, dict) and isinstance(note.get(part), dict):
-            return note[part]
+        if mark and checksum != _checksum(text, content):
+            return None
+        if mark and isinstance(note := json.loads(content), dict):
+            return note
     return {}
+
+
+def noted(file: Path | None, part: str) -> dict[str, Any]:
+    """Return one part of a main file's note; {} if there is none, or if the file was edited since."""
+    found = (read_origin_note(file) or {}).get(part)
+    return found if isinstance(found, dict) else {}
+
+
+def is_stored_copy(file: Path | None) -> bool:
+    """Return whether a main file is the copy in a result folder, and shows no sign of an edit. It runs whatever it holds."""
+    return file is not None and file.absolute().parent.name == FOLDER and read_origin_note(file) is not None
 
 
 def _checksum(text: bytes, content: bytes) -> bytes:

@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.effects import bodies
-from sim.scenario.origin_note import read_origin_note
+from sim.scenario.origin_note import noted
 
 OPENS_CRISIS = ("crisis", "war")
 """The keys of the effects that open a crisis."""
@@ -29,8 +29,8 @@ def _written_in(loaded: LoadedScenario, files: Collection[str]) -> dict[str, lis
         if event.crisis is not None or any(type(body).key in OPENS_CRISIS for body in bodies(event.do))
     ]
     entries = {"events": crises, "measures": [*scenario.measures]}
-    own, noted = written_paths(loaded, files, entries), read_origin_note(loaded, "own")
-    own |= {(section, name) for section in entries if isinstance(ids := noted.get(section), list) for name in map(str, ids)}
+    own, note = written_paths(loaded, files, entries), noted(loaded.file, "own")
+    own |= {(section, name) for section in entries if isinstance(ids := note.get(section), list) for name in map(str, ids)}
     sections = {section: [name for name in names if (section, name) in own] for section, names in entries.items()}
     return {section: names for section, names in sections.items() if names}
 

@@ -65,7 +65,7 @@ class Sources(NamedTuple):
         """Return the digest of the files as they are now, and of what the parents' names mean now."""
         files = list(self.files)
         for main in map(Path, self.mains):
-            not_included = sorted(main.parent.glob("*.yaml")) if main.name == MAIN_FILE else []  # `check` reports them
+            not_included = sorted(main.parent.glob("*.y*ml")) if main.name == MAIN_FILE else []  # loading refuses them
             files += map(str, (*files_beside(main), *not_included))
         for name, main in self.parents:
             with suppress(ScenarioError):

@@ -14,7 +14,6 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.discovery import find
 from sim.scenario.result_cache import cached_result
 from sim.scenario.start import Start
-from sim.utils.input_warnings import warn_about_input
 
 
 class StoredStart(NamedTuple):
@@ -28,7 +27,7 @@ class StoredStart(NamedTuple):
     digest: str
 
 
-def start_for_runs(name_or_path: str, overrides: Iterable[str], crises: str, uncertain: int, quiet: bool) -> Start:
+def start_for_runs(name_or_path: str, overrides: Iterable[str], crises: str, uncertain: int) -> Start:
     """Load and build a scenario for runs without players. The result has no cards.
 
     Args:
@@ -36,12 +35,11 @@ def start_for_runs(name_or_path: str, overrides: Iterable[str], crises: str, unc
         overrides: `path=value` texts, as for `--set`.
         crises: As for `sim.scenario.build.build`.
         uncertain: Likewise.
-        quiet: Whether to omit the scenario's warnings. Each is otherwise issued as an `InputWarning`.
 
     Raises:
         ScenarioError: The scenario is missing or invalid.
     """
-    options = (tuple(overrides), crises, uncertain, quiet)
+    options = (tuple(overrides), crises, uncertain)
     stored = cached_result(find(name_or_path), ("start", *options), partial(_build, name_or_path, *options))
     space = empty_world(WORLD, stored.sizes)
     space.take(stored.world)
@@ -50,14 +48,11 @@ def start_for_runs(name_or_path: str, overrides: Iterable[str], crises: str, unc
     return Start(space, setting, setting_buffer, stored.names, stored.scenario, stored.digest)
 
 
-def _build(name_or_path: str, overrides: tuple[str, ...], crises: str, uncertain: int, quiet: bool) -> StoredStart:
+def _build(name_or_path: str, overrides: tuple[str, ...], crises: str, uncertain: int) -> StoredStart:
     from sim.scenario.build import build  # deferred: a cached start needs neither
     from sim.scenario.load import load_for_runs
 
-    loaded = load_for_runs(name_or_path, overrides)
-    for warning in () if quiet else loaded.warnings:
-        warn_about_input(warning.render())
-    start = build(loaded, crises=crises, uncertain=uncertain)
+    start = build(load_for_runs(name_or_path, overrides), crises=crises, uncertain=uncertain)
     scenario = start.scenario.model_copy(update={"cards": {}})
     sizes = dict(start.space.drawn.sizes)
     return StoredStart(sizes, start.space.content(), start.setting_buffer.tobytes(), start.names, scenario, start.digest)

@@ -8,7 +8,6 @@ import pytest
 from jsonschema import Draft202012Validator
 from pydantic import ValidationError
 
-from sim.authoring.checks.diagnostic_codes import KEYS
 from sim.authoring.json_schema import scenario_schema, schema_text
 from sim.authoring.reference_examples import EXAMPLE
 from sim.authoring.schema_definitions import build_definitions
@@ -17,6 +16,7 @@ from sim.authoring.shared_definitions import with_shared
 from sim.cli import main
 from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, OF_TWO, QUANTIFIERS, WORDS
+from sim.scenario.diagnostic_codes import KEYS
 from sim.scenario.load import examine
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.effects import EFFECTS

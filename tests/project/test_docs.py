@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from sim.authoring.checks.diagnostic_codes import ENTRIES, link_to
 from sim.cli import main
 from sim.cli.app import LISTED, Commands
+from sim.scenario.diagnostic_codes import ENTRIES, link_to
 from sim.scenario.reader.discovery import shipped
 
 pytestmark = pytest.mark.extended

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from sim.authoring.checks.diagnostic_codes import ENTRIES, link_to
 from sim.cli.app import LISTED, Commands
+from sim.scenario.diagnostic_codes import ENTRIES, link_to
 
 pytestmark = pytest.mark.extended
 

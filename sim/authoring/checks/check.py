@@ -5,27 +5,23 @@ from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
 
-from sim.authoring.checks.changes import own_changes
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import LAYERS, Finding, Report, finding_of, folded
 from sim.authoring.checks.ignore import apply_ignores
-from sim.authoring.checks.passes.registry import broken, run_passes
+from sim.authoring.checks.passes.registry import PASSES
 from sim.authoring.checks.trial_options import DynamicCheckOptions
+from sim.scenario.lint.changes import own_changes
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import LAYERS, Finding, Report, finding_of, folded
+from sim.scenario.lint.passes.registry import broken, run_passes
+from sim.scenario.lint.side_effects import without_side_effects
 from sim.scenario.load import ExaminedScenario, LoadedScenario, examine, examine_text
 from sim.scenario.merging.extends import Layer, is_inherited
 from sim.scenario.merging.inherited_game import HISTORY_DIFFERS
 from sim.scenario.merging.misfits import is_in_shipped_file
-from sim.scenario.merging.removals import LEFT_OUT, mapping_entries
-from sim.scenario.models.card_logic.card_events import is_in_trigger_event
+from sim.scenario.merging.removals import LEFT_OUT
+from sim.scenario.origin_note import is_stored_copy
 from sim.scenario.reader.ignore_comments import ignores_in
+from sim.scenario.treatment import as_reported
 from sim.utils.gc_control import gc_paused
-
-OF_ITS_AUTHOR = ("flag-never-read", "flag-never-set", "flag-unused")
-"""Findings that are suppressed in a parent's files: a child may remove the readers of its flags."""
-
-
-OF_A_SPAN = ("event-cannot-fire", "condition-always-true", "goal-never-holds", "goal-after-game", "card-never-dealt")
-"""Findings on inherited conditions that a narrower span can cause."""
 
 
 def report(
@@ -49,13 +45,11 @@ def report_text(text: str, name: str) -> Report:
 def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> Report:
     """Run all applicable checks on an examined scenario."""
     findings = [finding_of(fault) for fault in examined.faults]
-    view = LintContext.of(examined)
+    view = examined.lint_context()
     if view is not None:
         with gc_paused():
-            found = run_passes(view)
-        found = [one for one in found if not _is_of_a_parent(one, examined.layers) and not is_in_trigger_event(one.fault.path)]
-        findings += _without_cascade(found, findings)
-    findings += _lost_past(examined.layers) if examined.layers else []
+            findings += without_side_effects(run_passes(view, PASSES), examined.faults, examined.layers)
+    findings += _stale_reference(examined.loaded) if examined.loaded is not None else []
     layers = looked_at(examined, trial)
     notes = examined.written.notes if examined.written else ()
     if examined.loaded is not None and trial is not None:
@@ -69,11 +63,26 @@ def _reported(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
         known = {one.fault.path for one in findings}
         findings += [one for one in _undone_seats(view, examined.loaded) if one.fault.path not in known]
     if examined.written is not None:
-        told = apply_ignores(findings, ignores_in(examined.written), layers)
+        told = apply_ignores(findings, ignores_in(examined.documents()), layers)
         # A child may remove what a parent's ignore comment refers to, so do not report that comment as unused.
         findings = [one for one in told if one.fault.key != "unused-ignore" or not is_inherited(one.fault, examined.layers)]
+    if not (examined.layers and is_stored_copy(examined.layers[-1].file)):
+        findings = [replace(one, fault=as_reported(one.fault)) for one in findings]
     left_out = examined.written.left_out if examined.written else ()
     return Report(_own_first(folded(findings), examined.layers), layers, _files(examined), notes, _brief(notes, left_out))
+
+
+def _stale_reference(loaded: LoadedScenario) -> list[Finding]:
+    """Report a written reference that every run will measure again."""
+    if loaded.scenario.reference is None or loaded.load_unchanged is None:
+        return []
+    from sim.scenario.build import build  # deferred: most checks need no arrays
+    from sim.scenario.reference.upkeep import staleness_of
+
+    try:
+        return [Finding(warning)] if (warning := staleness_of(loaded, build)) else []
+    except Exception as error:
+        return [broken("stale reference", error)]
 
 
 def _undone_seats(view: LintContext, loaded: LoadedScenario) -> list[Finding]:
@@ -101,30 +110,6 @@ def _brief(notes: tuple[str, ...], left_out: tuple[tuple[str, str], ...]) -> tup
         return notes
     counts = (f"{count} {kind}{'s' if count > 1 else ''}" for kind, count in Counter(kind for kind, _ in left_out).items())
     return (f"left out what no longer fits of the inherited material: {', '.join(counts)}; --all gives the reasons", *others)
-
-
-def _lost_past(layers: tuple[Layer, ...]) -> list[Finding]:
-    """Return a warning if a scenario begins after some inherited events, and does not say who the members are by then."""
-    own, parents = layers[-1].written, [layer.written for layer in layers[:-1]]
-    first = own.value(("span", "from"))
-    before = [day for one in parents if isinstance(day := one.value(("span", "from")), str)]
-    if not isinstance(first, str) or not before or not layers[-1].shipped_parents:
-        return []
-    days = (event.get("at") for one in parents for _, event in mapping_entries(one.data.get("events")))
-    has_members = any("members" in entry for _, entry in mapping_entries(own.data.get("organisations")))
-    if has_members or not any(isinstance(day, str) and before[-1] <= day < first for day in days):
-        return []
-    message = f"span.from: the inherited events before {first} are dropped, so members, charters and leaders stay as on"
-    hint = f"write `start: {first}` instead of a later `span`"
-    return [Finding(own.fault("past-dropped", ("span", "from"), f"{message} {before[-1]}", hint, severity="warning"))]
-
-
-def _is_of_a_parent(finding: Finding, layers: tuple[Layer, ...]) -> bool:
-    """Return whether a finding in a parent's file is suppressed: unused flags, and effects of the child's narrower span."""
-    if not is_inherited(finding.fault, layers):
-        return False
-    by_span = OF_A_SPAN if {"span", "start"} & layers[-1].written.data.keys() else ()
-    return finding.fault.key in (*OF_ITS_AUTHOR, *by_span)
 
 
 def _lived(loaded: LoadedScenario, top: Layer, trial: DynamicCheckOptions) -> list[Finding]:
@@ -163,19 +148,10 @@ def looked_at(examined: ExaminedScenario, trial: DynamicCheckOptions | None) -> 
     return LAYERS[:3] if examined.loaded is None or trial is None else LAYERS
 
 
-def _without_cascade(found: list[Finding], faults: list[Finding]) -> list[Finding]:
-    """Drop the findings on lines that already have an error, or on a misread number, since they may be caused by it."""
-    misread = {finding.fault.place for finding in faults if finding.fault.key == "dotted-thousands"}
-    found = [finding for finding in found if finding.fault.place not in misread]
-    errors = {(one.fault.place.file, one.fault.place.line) for one in faults if one.fault.severity == "error" and one.fault.place}
-    return [one for one in found if one.fault.place is None or (one.fault.place.file, one.fault.place.line) not in errors]
-
-
 def _files(examined: ExaminedScenario) -> tuple[str, ...]:
     """Return the names of the files that were read."""
     if examined.written is None:
         return ()
-    documents = {id(document): document for document, _ in examined.written.origins.values()}
-    names = {name for document in documents.values() for name in document.file_names()}
+    names = {name for document in examined.written.documents() for name in document.file_names()}
     names |= {str(catalogue.file) for layer in examined.layers for catalogue in layer.catalogues}
     return tuple(sorted(name for name in names if name != "--set"))

@@ -1,14 +1,14 @@
 """Suppress a warning with a comment on its line or the line above: `# article4: ignore[key] reason`.
 
-The reason is required so that later readers know that the warning was understood and not just silenced. Errors cannot be
-suppressed, because a scenario with an error does not run.
+The reason is required so that later readers know that the warning was understood and not just silenced. The comment also lifts
+a refusal, but no error that keeps the scenario from being built.
 """
 
 from collections.abc import Iterable
 
-from sim.authoring.checks.diagnostic_codes import KEYS
-from sim.authoring.checks.finding import LIKELY, Finding
+from sim.scenario.diagnostic_codes import KEYS
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
+from sim.scenario.lint.finding import LIKELY, Finding
 from sim.scenario.reader.ignore_comments import Ignore
 
 RETIRED_CODES = ("one-sided-border",)

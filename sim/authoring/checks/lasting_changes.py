@@ -6,13 +6,13 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.authoring.checks.changes import Change, own_changes, values_set_by
-from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.exits import EXITS, FinishedRun
-from sim.authoring.checks.passes.undone_changes import remedy_for, report_undone
 from sim.narration.motions_of_events import applied_effects
 from sim.rules.vocab import kinds
 from sim.rules.world.law import NUMBER
+from sim.scenario.lint.changes import Change, own_changes, values_set_by
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.passes.undone_changes import remedy_for, report_undone
 from sim.scenario.models.effects import EffectBody
 from sim.scenario.models.name_index import Names
 

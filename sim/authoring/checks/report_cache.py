@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
-from sim.authoring.checks.finding import Report
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.scenario.errors import ScenarioError
+from sim.scenario.lint.finding import Report
 from sim.scenario.reader.discovery import find
 from sim.scenario.result_cache import cached_result
 

@@ -10,11 +10,8 @@ from datetime import date
 
 import numpy as np
 
-from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.exits import FinishedRun
-from sim.authoring.checks.finding import CERTAIN, LIKELY, POSSIBLE, Finding
 from sim.authoring.checks.lasting_changes import ChangeTracker
-from sim.authoring.checks.reachability import Reachability, rate_of
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.rules.engine.run import Run
 from sim.rules.vocab import kinds
@@ -23,6 +20,9 @@ from sim.rules.vocab.number_format import percent
 from sim.rules.world.tables.quantities import REGISTER
 from sim.scenario.build import Start
 from sim.scenario.evaluate import read_out
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, LIKELY, POSSIBLE, Finding
+from sim.scenario.lint.reachability import Reachability, rate_of
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.charters import MEASURES
 from sim.scenario.models.effects.choices import Choice

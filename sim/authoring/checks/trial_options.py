@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from sim.authoring.checks.context import LintContext
     from sim.scenario.build import Start
+    from sim.scenario.lint.context import LintContext
 
 
 @dataclass(frozen=True)

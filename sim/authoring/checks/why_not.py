@@ -11,7 +11,6 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import NamedTuple
 
-from sim.authoring.checks.context import conditions_of
 from sim.narration.motions_of_events import applied_effects
 from sim.rules.compiler import call
 from sim.rules.engine.run import Drained, Run
@@ -24,6 +23,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import WEEK
 from sim.scenario.errors import ScenarioError
 from sim.scenario.evaluate import Expression
+from sim.scenario.lint.context import conditions_of
 from sim.scenario.merging.removals import NEVER
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry

@@ -39,7 +39,7 @@ def command(
             compile_first(quiet=False)
             timeline, name = timeline_of_game(saves.load(source)), Path(source).stem
         else:
-            start = beginning(source, overrides, Crises.scripted, None, quiet=False)
+            start = beginning(source, overrides, Crises.scripted, None)
             compile_first(quiet=False, whole=False)
             timeline = timeline_of_run(start, 1 if seed is None else seed)
             name = f"{start.scenario.id}-{timeline.seed}"

@@ -21,10 +21,10 @@ def command(
     """
     from sim.experiments.description.odd_protocol import description
     from sim.scenario.build import build
-    from sim.scenario.load import load
+    from sim.scenario.load import load_as_written
     from sim.utils.atomic_files import rewrite_file
 
-    text = description(build(load(world, tuple(overrides or ()))))
+    text = description(build(load_as_written(world, tuple(overrides or ()))))
     if out is None:
         show(text, newline=False)
     else:

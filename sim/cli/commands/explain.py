@@ -66,7 +66,7 @@ def command(
     """
     if conditions and not decision:
         raise typer.BadParameter("name an event after the scenario", param_hint="'--conditions'")
-    start = with_own_agents(beginning(scenario, overrides, crises, uncertain, quiet), agents)
+    start = with_own_agents(beginning(scenario, overrides, crises, uncertain), agents)
     if conditions and decision:
         return show_conditions(start, decision, seed, as_json, quiet)
     if decision and decision not in start.scenario.events:

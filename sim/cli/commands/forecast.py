@@ -42,8 +42,6 @@ def command(
     last, sampled, seeds = as_date(until, "--until"), uncertainty(uncertain), range(seed, seed + runs)
     try:
         loaded = load_for_forecast(scenario, last, overrides or ())
-        for warning in () if quiet else loaded.warnings:
-            print_notice(warning.render())
         compile_first(quiet)
         result = forecast(scenario, loaded, last, seeds, uncertain=sampled, jobs=jobs or usable_cores(), progress=progress)
     except ForecastError as error:

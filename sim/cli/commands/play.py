@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.common import USAGE
-from sim.cli.launch import FullScreen, Size, run_window, show_warnings
+from sim.cli.launch import FullScreen, Size, require_scenario, run_window
 from sim.cli.options import preload_rules
 from sim.cli.output import print_notice
 
@@ -33,7 +33,7 @@ def command(
         print_notice("error: --watch needs a scenario to watch: article4 play my-world --watch")
         return USAGE
     if what is not None and not what.endswith(ENDING):
-        show_warnings(what)
+        require_scenario(what)
 
     def open_screens(app: "App") -> None:
         from sim.gui.screens.flow.loading import Loading

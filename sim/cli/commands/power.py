@@ -32,7 +32,7 @@ def command(
     from sim.experiments.formatting.tables import Block
     from sim.scenario.record.late_start import record_beside
 
-    start = pinned(beginning(world, overrides, Crises.scripted, None, quiet=True), world, since, as_recorded)
+    start = pinned(beginning(world, overrides, Crises.scripted, None), world, since, as_recorded)
     whose = organisation or start.scenario.focus
     if whose not in start.names.organisations:
         said = f"there is no {whose}; there are {', '.join(start.names.organisations)}"

@@ -37,7 +37,7 @@ def command(
     loaded = load_for_runs(scenario)
     latest = last_recorded_day(loaded.scenario)
     longer = [f"span.to={latest}"] if latest > loaded.scenario.span.last else []
-    start = beginning(scenario, ["reference=none", *longer], Crises.scripted, None, quiet)
+    start = beginning(scenario, ["reference=none", *longer], Crises.scripted, None)
     if out is not None and not _is_earlier_output(out):
         require_not_input(out)
     compile_first(quiet)

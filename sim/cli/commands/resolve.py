@@ -40,7 +40,10 @@ def command(
             # The flattened file no longer knows the unchanged scenario. One with errors is printed as it is, to find them.
             if (loaded := examine(scenario, resolved.overrides).loaded) is not None:
                 resolved.written.data["reference"] = with_reference(loaded).written.data.get("reference")
-        write_text(line_of(resolved.data) if as_json else resolved.text() + "".join(derived_comments(resolved, scenario)))
+        if as_json:
+            write_text(line_of(resolved.data))
+        else:
+            write_text(with_ignores(resolved, scenario) + "".join(derived_comments(resolved, scenario)))
         return DONE
     for path in why:
         steps = resolved.why(path)
@@ -54,6 +57,29 @@ def command(
         if not any(step.stands for step in steps):
             show("    no value is set there now")
     return DONE
+
+
+def with_ignores(resolved: "Resolved", name: str) -> str:
+    """Return a flattened scenario that is refused and warned of only where its original is.
+
+    Flattening loses the ignore comments, and makes inherited lines look like the author's.
+    """
+    from sim.scenario.load import examine, examine_text
+    from sim.scenario.reader.ignore_comments import comment_for
+
+    text = resolved.text()
+    flat, original = (
+        (*one.refusals, *(one.loaded.warnings if one.loaded else ()))
+        for one in (examine_text(text), examine(name, resolved.overrides))
+    )
+    kept, codes = {(fault.key, fault.path) for fault in original}, dict[int, set[str]]()
+    for fault in flat:
+        if fault.place is not None and (fault.key, fault.path) not in kept:
+            codes.setdefault(fault.place.line - 1, set()).add(fault.key)
+    lines = text.split("\n")
+    for index, keys in codes.items():
+        lines[index] = f"{comment_for(', '.join(sorted(keys)), 'accepted in the original')}\n{lines[index]}"
+    return "\n".join(lines)
 
 
 def derived_comments(resolved: "Resolved", name: str) -> Iterator[str]:

@@ -46,9 +46,9 @@ def show_law(world: str, organisation: str | None, on: str | None, as_json: bool
     """Print the law of one organisation in a scenario."""
     from sim.narration.law import describe_charter_on
     from sim.scenario.build import build
-    from sim.scenario.load import load
+    from sim.scenario.load import load_as_written
 
-    loaded = load(world)
+    loaded = load_as_written(world)
     whose = organisation or loaded.scenario.focus
     if whose not in loaded.scenario.organisations:
         print_notice(f"error: there is no organisation {whose}; there are: {', '.join(loaded.scenario.organisations)}")

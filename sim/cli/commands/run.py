@@ -71,7 +71,7 @@ def command(
     agents: AgentsOption = None,
 ) -> int:
     """Run one simulation and print its chronicle. Identical runs end with the same digest."""
-    start = beginning(scenario, overrides, crises, uncertain, quiet)
+    start = beginning(scenario, overrides, crises, uncertain)
     if since is not None:
         recorded_until(since, as_recorded)
     last = start.scenario.span.last.toordinal() if until is None else day_within(until, "--until", start)

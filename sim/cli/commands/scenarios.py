@@ -101,9 +101,9 @@ def _row(scenario: "Outline | Scenario") -> ScenarioRow:
 
 def _installed_row(one: Installed) -> ScenarioRow:
     """Return an installed scenario's entry. Raises ScenarioError if it does not load."""
-    from sim.scenario.load import load_for_runs
+    from sim.scenario.load import load_as_written
 
-    row = _row(load_for_runs(one.path).scenario)._replace(path=str(one.path))
+    row = _row(load_as_written(one.path).scenario)._replace(path=str(one.path))
     with suppress(ScenarioError):
         if path_named(row.id).resolve() == one.path.resolve():
             return row

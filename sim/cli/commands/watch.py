@@ -4,7 +4,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.launch import FullScreen, Size, run_window, show_warnings
+from sim.cli.launch import FullScreen, Size, require_scenario, run_window
 from sim.cli.options import preload_rules
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ def command(
 ) -> int:
     """Watch an alliance decide, crisis by crisis: appeal, roll call, deployment and outcome."""
     preload_rules()
-    show_warnings(scenario)
+    require_scenario(scenario)
 
     def open_screens(app: "App") -> None:
         from sim.game.core.setup import Setup

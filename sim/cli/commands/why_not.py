@@ -42,7 +42,7 @@ def command(
     quiet: QuietOption = False,
 ) -> int:
     """Explain why an event did not happen in a run: when each clause of its conditions held, and how close it came."""
-    return show_conditions(beginning(scenario, overrides, crises, uncertain, quiet), event, seed, as_json, quiet)
+    return show_conditions(beginning(scenario, overrides, crises, uncertain), event, seed, as_json, quiet)
 
 
 def show_conditions(start: "Start", event: str, seed: int, as_json: bool, quiet: bool) -> int:
@@ -84,7 +84,7 @@ def lines(story: "EventTrace", seed: int) -> list[str]:
 
 def trigger(story: "EventTrace") -> str:
     """Describe what triggers the event."""
-    from sim.authoring.checks.reachability import rate_of
+    from sim.scenario.lint.reachability import rate_of
 
     entry = story.entry
     if entry.at is not None:
@@ -145,7 +145,7 @@ def amount(text: str, value: float) -> str:
 
 def conclusion(story: "EventTrace") -> list[str]:
     """Return the conclusion."""
-    from sim.authoring.checks.reachability import rate_of
+    from sim.scenario.lint.reachability import rate_of
 
     entry = story.entry
     if story.fired:

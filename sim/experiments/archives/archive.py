@@ -38,7 +38,7 @@ from sim.experiments.sweep import runner as sweep
 from sim.experiments.sweep.findings import read_sweep_metadata
 from sim.rules.world.uncertainty import bits_of
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load
+from sim.scenario.load import load_as_written
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import build_at_start
@@ -215,7 +215,9 @@ def _sweep_scenarios(folder: Path, card: Card, worlds: Mapping[str, str]) -> tup
 
 def _digest(world: str, card: Card, record: Path | None) -> str:
     """Return the digest that a batch of `world` with the options of `card` has today."""
-    start = build_at_start(load(world, card["overrides"]), crises=card["crises"], uncertain=bits_of(sampled_inputs(card)))
+    start = build_at_start(
+        load_as_written(world, card["overrides"]), crises=card["crises"], uncertain=bits_of(sampled_inputs(card))
+    )
     if record is not None:
         start = as_recorded(start, read_occasions(record), date.fromisoformat(card["as_recorded_until"]), start.scenario.diverges)
     return start.digest

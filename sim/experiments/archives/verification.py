@@ -18,7 +18,7 @@ TOLERANCE = 1e-9
 """Relative and absolute: the last digits of a float differ between systems."""
 ROWS_AT_ONCE = 200_000
 NOT_RESULTS = ("scenario", "overrides", "uncertain", "names", "own", "own_crisis", "focus", "meaning", "unit")
-NOT_RESULTS += ("variant", "crisis_courses", "councils", "flags")
+NOT_RESULTS += ("variant", "warnings", "crisis_courses", "councils", "flags")
 """Keys of a summary that describe the request or are display text."""
 
 

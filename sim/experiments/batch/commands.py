@@ -13,7 +13,7 @@ from sim.experiments.batch.metadata_reader import has_current_rules, read_json
 from sim.experiments.batch.request import sampled_inputs, seed_span
 from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load
+from sim.scenario.load import load_as_written
 from sim.scenario.origin_note import without_origin_note
 from sim.scenario.reader.discovery import MAIN_FILE, find, find_beside, find_shipped
 from sim.utils.command_lines import command_line
@@ -172,7 +172,7 @@ def _needs_copy(copy: Path, name: str, overrides: Sequence[str]) -> bool:
         return False
     shipped = find_shipped(name)
     try:
-        return shipped is None or flat_scenario(load(shipped, overrides)) != without_origin_note(copy.read_bytes())
+        return shipped is None or flat_scenario(load_as_written(shipped, overrides)) != without_origin_note(copy.read_bytes())
     except ScenarioError:
         return True
 

@@ -7,10 +7,11 @@ from sim.experiments.batch.request import FORMAT, Request
 from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.scenario.build import Start
 from sim.scenario.load import LoadedScenario
-from sim.scenario.origin_note import read_origin_note, with_origin_note
+from sim.scenario.origin_note import noted, with_origin_note
 from sim.scenario.own_entries import own_entries
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import build_at_start
+from sim.scenario.treatment import sentence_of
 
 VARIANT = f"variant-{FORMAT}"
 """The part of a copy's note that goes into the summary. Its name has the format, because another one has other keys."""
@@ -23,7 +24,8 @@ def plan_batch(
     start = build_at_start(loaded, crises=crises, uncertain=uncertain)
     title = loaded.scenario.title.get("en") or next(iter(loaded.scenario.title.values()))
     own, variant = own_entries(loaded), describe_variant(loaded) or _noted_variant(loaded)
-    note = {"own": own, VARIANT: variant}
+    warnings = [*dict.fromkeys((*noted(loaded.file, "warnings"), *map(sentence_of, loaded.warnings)))]
+    note = {"own": own, VARIANT: variant, "warnings": dict.fromkeys(warnings)}
     request = Request(
         scenario=loaded.scenario.id,
         title=title,
@@ -38,10 +40,11 @@ def plan_batch(
         scenario_files={MAIN_FILE: with_origin_note(flat_scenario(loaded), note)},
         own=own,
         variant=variant,
+        warnings=warnings,
     )
     return start, request
 
 
 def _noted_variant(loaded: LoadedScenario) -> dict[str, Any]:
     """Return what the original of a stored copy changes. Overrides may undo that, so there is nothing with them."""
-    return {} if loaded.overrides else read_origin_note(loaded, VARIANT)
+    return {} if loaded.overrides else noted(loaded.file, VARIANT)

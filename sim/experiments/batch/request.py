@@ -6,7 +6,7 @@ The request is the first part of the run metadata. It omits the time, machine an
 import hashlib
 import json
 import platform
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from importlib.metadata import version
 from typing import Any
@@ -54,6 +54,8 @@ class Request:
     """For the summary: the ids of the `events` with a crisis and of the `measures` that a variant adds or changes."""
     variant: Mapping[str, Any] = field(default_factory=dict, compare=False, repr=False)
     """For the summary: what a variant changes (`sim.experiments.batch.council.variants`)."""
+    warnings: Sequence[str] = field(default=(), compare=False, repr=False)
+    """For the summary: a sentence for each way in which the scenario does not run as its author may expect."""
 
     def __post_init__(self) -> None:
         if self.runs < 1:

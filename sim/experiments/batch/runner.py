@@ -90,7 +90,7 @@ class Batch:
         self._packing = Packing(tuple(folder.tables), tuple(self._measures), folder.mark)
         folder.measures = {measure.column: Column(measure.unit, measure.column_meaning) for measure in self._measures}
         self._labels = labels_of(start, self._measures) | {"record": dict(request.record), "own": dict(request.own)}
-        self._labels["variant"] = dict(request.variant)
+        self._labels |= {"variant": dict(request.variant), "warnings": [*request.warnings]}
         if events := request.variant.get("events"):
             self._labels["variant"]["absent"] = absent_events(start, events, request.first_seed, request.runs)
         self._labels["fronts"] = describe_fronts(start, request.own.get("events", ()))

@@ -1,6 +1,5 @@
 """Plan the batch of one scenario and execute it, whole or as one partition."""
 
-import os
 import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
@@ -23,7 +22,7 @@ from sim.experiments.drivers.options import ExecutionOptions, RunOptions, day_wi
 from sim.experiments.drivers.processes import local_processes
 from sim.experiments.hindcast.questions import RECORD, read_occasions, record_of
 from sim.rules.engine.compiling import compile_pieces, has_pieces
-from sim.scenario.load import LoadedScenario, load_for_runs
+from sim.scenario.load import load_for_runs
 from sim.scenario.record.late_start import history_with, record_beside
 from sim.scenario.record.recorded_decisions import ANSWERS, Occasion, RecordError, crises_of
 from sim.scenario.record.replay_record import HistoryReplay, last_recorded_day, recorded_options, replay_until
@@ -36,14 +35,6 @@ class PlannedBatch(NamedTuple):
 
     start: Start
     request: Request
-
-
-def load_scenario(world: str | os.PathLike[str], overrides: Iterable[str], display: Display) -> LoadedScenario:
-    """Load a scenario and show its warnings. Raises ScenarioError."""
-    loaded = load_for_runs(world, overrides)
-    for warning in loaded.warnings:
-        display.warn(warning.render())
-    return loaded
 
 
 def follow_record(start: Start, world: str, since: str, record: Path | None = None) -> Start:
@@ -92,7 +83,7 @@ def yearly_states(start: Start, world: str) -> Iterator[Start]:
 
 def plan(world: str, overrides: Iterable[str], options: RunOptions, display: Display, agents: Agents = None) -> PlannedBatch:
     """Return the batch of a scenario, given by id or path. Raises ScenarioError, and as `follow_record` and `with_agents` do."""
-    loaded = load_scenario(world, overrides, display)
+    loaded = load_for_runs(world, overrides)
     start, request = plan_batch(
         loaded, runs=options.runs, seed=options.seed, crises=options.crises, uncertain=options.uncertain, series=options.series
     )

@@ -95,7 +95,7 @@ def _planned(share: Path, asked: dict[str, Any], world: str | None, display: Dis
     start, request = plan_again(asked | {"overrides": []}, str(copy), display)
     files = {**request.scenario_files, MAIN_FILE: copy.read_bytes()}
     labels = read_json(share / SHARDS / LABELS) or {}  # a flat copy no longer shows what its author has added
-    request = replace(request, own=labels.get("own", {}), variant=labels.get("variant", {}))
+    request = replace(request, own=labels.get("own", {}), variant=labels.get("variant", {}), warnings=labels.get("warnings", ()))
     return PlannedBatch(start, replace(request, overrides=tuple(asked["overrides"]), scenario_files=files))
 
 

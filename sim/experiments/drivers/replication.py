@@ -28,7 +28,7 @@ from sim.experiments.batch.metadata_reader import has_current_rules, read_json, 
 from sim.experiments.batch.request import differences
 from sim.experiments.comparison.differences import COMPARISON_DATA
 from sim.experiments.drivers.agents import Agents, matching, with_agents
-from sim.experiments.drivers.batches import load_scenario, plan_again, run_batch
+from sim.experiments.drivers.batches import plan_again, run_batch
 from sim.experiments.drivers.comparisons import finish_comparison
 from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.options import ExecutionOptions
@@ -36,6 +36,7 @@ from sim.experiments.drivers.sweeps import PlannedSweep, run_sweep
 from sim.experiments.sweep.findings import plan_of
 from sim.experiments.sweep.runner import OPTIONS
 from sim.scenario.build import Start
+from sim.scenario.load import load_as_written
 from sim.scenario.record.late_start import build_at_start, record_beside
 from sim.utils.atomic_files import write_atomically
 
@@ -127,7 +128,7 @@ class _Verification:
         if options is None:
             self._fail(f"{name}: cannot be verified, its format does not record all options ({rules_label(card)})")
             return
-        loaded = {world: load_scenario(path, (), self._display) for world, path in packed.worlds.items()}
+        loaded = {world: load_as_written(path) for world, path in packed.worlds.items()}
         starts = {world: self._with_agents(build_at_start(one, crises=options["crises"]), card) for world, one in loaded.items()}
         plan = replace(plan_of(card), worlds={world: start.digest for world, start in starts.items()})
         again = self._scratch / "sweeps" / packed.name

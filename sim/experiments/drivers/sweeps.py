@@ -14,7 +14,7 @@ from sim.experiments.batch.request import FORMAT, json_text
 from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.experiments.comparison.outcome_names import NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome
 from sim.experiments.drivers.agents import Agents, with_agents
-from sim.experiments.drivers.batches import connected, load_scenario
+from sim.experiments.drivers.batches import connected
 from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.options import (
     ExecutionOptions,
@@ -33,6 +33,7 @@ from sim.experiments.sweep.factors import Factor, parse_factors, scenario_ranges
 from sim.experiments.sweep.findings import SweepFindings, analyse_sweep
 from sim.experiments.sweep.runner import OPTIONS, Sweep, SweepPlan
 from sim.scenario.build import Start
+from sim.scenario.load import load_for_runs
 from sim.scenario.models.schema import Scenario
 from sim.scenario.record.late_start import build_at_start
 from sim.utils.atomic_files import write_atomically
@@ -82,11 +83,11 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         ScenarioError: A scenario or an override is invalid.
         OSError: The table cannot be read.
     """
-    loaded = [load_scenario(world, request.overrides, display) for world in request.worlds]
+    loaded = [load_for_runs(world, request.overrides) for world in request.worlds]
     factors, values = _design(request, [one.scenario for one in loaded], display)
     for override in request.overrides:
         if any(override.partition("=")[0].strip() == f"parameters.{factor.name}" for factor in factors):
-            display.warn(f"warning: {override} has no effect, because the sweep varies that parameter")
+            raise OptionError("--set", f"{override} would have no effect, because the sweep varies that parameter: leave out one")
     starts, texts, records = {}, {}, ()
     for one in loaded:
         name = one.scenario.id
@@ -115,7 +116,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
 
 def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None, display: Display) -> list[NamedOutcome]:
     """Return the outcomes that a sweep of some scenarios can report. Raises ScenarioError, or OptionError for the date."""
-    starts = [build_at_start(load_scenario(world, overrides, display)) for world in worlds]
+    starts = [build_at_start(load_for_runs(world, overrides)) for world in worlds]
     return [*_outcomes(starts, _last_day(starts, until)).values()]
 
 

@@ -13,7 +13,12 @@ from sim.scenario.record.recorded_decisions import ANSWER_OF, states_in
 
 KINDS = {"threat": "aggression"}
 """Fallbacks for kinds in the record that the simulation does not have."""
-RULE_WORDS = {"consensus": "consensus", "unanimity": "unanim", "two thirds": "two[ -]thirds|2/3"}
+RULE_WORDS = {
+    "consensus": "consensus",
+    "unanimity": "unanim",
+    "two thirds": "two[ -]thirds|2/3",
+    "simple majority": "simple majority|^ *(majority|ballot) *$",
+}
 """The decision rules that `rule_of` recognises, with a pattern for their spellings."""
 
 
@@ -80,7 +85,7 @@ def _diagnostics(record: AllianceRecord, root: RecordSource) -> Iterator[Diagnos
     """Yield diagnostics for unknown organisations, and for free text whose meaning is guessed."""
     for name, entry in record.organisations.items():
         if not _rules_in(entry.decision_rule.split(";")[0]):
-            cause, remedy = "names no known rule, so it is read as consensus", f"write one of {', '.join(RULE_WORDS)}"
+            cause, remedy = "names no known rule, so it would be read as consensus", f"write one of {', '.join(RULE_WORDS)}"
             yield root.at("organisations", name, "decision_rule").fault("unknown-name", cause, remedy, "warning")
     for index, row in enumerate(record.records):
         source = root.at("records", index)
@@ -127,4 +132,6 @@ def rule_of(words: str) -> str:
     rules = _rules_in(first.rpartition(",")[2] if "in practice" in first else first)
     if "unanimity" in rules:
         return "unanimity"
-    return "2/3" if rules == {"two thirds"} else "consensus"
+    if rules == {"simple majority"}:
+        return "majority"
+    return "2/3" if rules - {"simple majority"} == {"two thirds"} else "consensus"

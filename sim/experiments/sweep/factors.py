@@ -12,7 +12,6 @@ from sim.rules.world.params.retired import RETIRED
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.common import Coded
 from sim.scenario.models.schema import Scenario
-from sim.utils.deprecation import warn_deprecated
 
 INTEGER_UNITS = ("count", "persons", "days", "weeks", "months", "day of the month")
 INTEGERS = frozenset(
@@ -59,12 +58,12 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
         ValueError: No parameter matches, or a range is malformed or exceeds the listed one.
     """
     found: dict[str, Factor] = {}
-    retired = []
     for text in wanted:
         pattern, _, span = text.removeprefix("parameters.").partition("=")
         if pattern in RETIRED_PARAMETERS:
-            retired.append(pattern)
-            continue
+            raise ValueError(
+                f"the parameter {pattern} is retired and has no effect; article4 show rules --numbers lists the others"
+            )
         named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern) and parameter.source != RETIRED]
         if not named:
             near = difflib.get_close_matches(pattern, [parameter.name for parameter in PARAMETERS], 3)
@@ -80,12 +79,6 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
                 if low >= high:
                     raise ValueError(f"{parameter.name} takes integers: {span} must include at least two")
             found[parameter.name] = Factor(parameter.name, low, high)
-    if retired and not found:
-        raise ValueError(
-            f"the parameter {retired[0]} is retired and has no effect; article4 show rules --numbers lists the others"
-        )
-    for name in retired:
-        warn_deprecated(f"The parameter `{name}`", "it has no effect, and is not varied")
     return list(found.values())
 
 

@@ -93,7 +93,7 @@ def apply_published_map(written: MergedSource, document: Document, newer: Contai
         return []
     message = f"the file has several outlines of the same land for {_listed(division.repeated)}, and all are used"
     hint = "if they are the borders of different years, export only those of one date"
-    return [document.fault("overlapping-borders", (), message, hint, severity="warning")]
+    return [document.fault("repeated-outline", (), message, hint, severity="warning")]
 
 
 def _own_id(feature: Feature) -> str:

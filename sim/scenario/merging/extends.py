@@ -19,7 +19,7 @@ from sim.scenario.merging.inherited_places import drop_later_places
 from sim.scenario.merging.inherited_states import successions_of
 from sim.scenario.merging.removals import drop_dependents, events_outside, with_followers
 from sim.scenario.merging.retired_entries import Repairs, ignore_entries, stand_in_for_retired, undo_changes_to_retired
-from sim.scenario.merging.what_if import drop_the_past, name_after_file
+from sim.scenario.merging.what_if import drop_the_past, keep_the_past, name_after_file
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.translations import find_texts
@@ -207,6 +207,8 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     shipped = [] if is_shipped else shipped
     if not is_shipped:
         _settle_states(base, own)
+    if shipped:
+        keep_the_past(base, own)
     repairs = together.repairs if shipped else Repairs()
     ignore_entries(own, repairs.left_out)
     taken = [

@@ -11,6 +11,7 @@ from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
 from sim.scenario.merging.removals import mapping_entries
+from sim.scenario.reader.document import Document
 from sim.scenario.reader.merged_source import MergedSource
 
 CRISIS_MATTERS = ("use_of_force", "aid", "statement")
@@ -73,7 +74,7 @@ def apply_voting(written: MergedSource, layers: Sequence[MergedSource], start: s
             for votes in amended:
                 _restate(votes, matters, rule)
         elif file == OPTION and name != AMENDMENT and any(_gives_rule(votes, one) for votes in amended for one in matters):
-            faults.append(_overruled(written, name, str(voting)))
+            faults.append(_overruled(written, origin[0], name, str(voting)))
     if start is not None and matters:
         amendment = {"amend": {"organisation": focus, "set": {"votes": {matter: {"rule": rule} for matter in matters}}}}
         if isinstance(events := written.data.setdefault("events", {}), dict):
@@ -93,11 +94,11 @@ def _unknown_rule(written: MergedSource, voting: str) -> Diagnostic:
     return written.fault(key, ("voting",), f"voting: {quote(voting)} {cause}", hint or did_you_mean(voting, RULES) or known)
 
 
-def _overruled(written: MergedSource, event: str, voting: str) -> Diagnostic:
+def _overruled(written: MergedSource, override: Document, event: str, voting: str) -> Diagnostic:
     when = f"from {day}" if (day := written.value(("events", event, "at"))) else "once it happens"
     message = f"events.{event} amends the voting rule, so {when} the council votes by that amendment and not by `{voting}`"
     hint = "delete the amendment if the rule is to hold throughout"
-    return written.fault("change-overridden", ("events", event), message, hint, at_key=True, severity="warning")
+    return override.fault("rule-amended", (), message, hint, severity="warning")
 
 
 def _is_rewritten(written: MergedSource, later: Sequence[MergedSource], file: str, matter: str) -> bool:

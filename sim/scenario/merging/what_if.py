@@ -6,13 +6,14 @@ from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from pathlib import Path
 
-from sim.scenario.errors import Diagnostic
+from sim.scenario.errors import Diagnostic, SourceLocation
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
 from sim.scenario.merging.inherited_game import GAME
 from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.merging.voting import AMENDMENT, apply_voting
 from sim.scenario.reader.discovery import MAIN_FILE, shipped_id
-from sim.scenario.reader.document import IDENTIFIER
+from sim.scenario.reader.document import IDENTIFIER, Document, KeyPath
+from sim.scenario.reader.ignore_comments import without_ignored
 from sim.scenario.reader.merged_source import MergedSource
 
 ABOUT_THE_PAST = (*GAME, "summary", "briefing", "measures", "expect")
@@ -27,6 +28,30 @@ def name_after_file(own: MergedSource) -> None:
     words = " ".join(re.sub("[-_]", " ", str(own.data.get("id", unicodedata.normalize("NFC", name)))).split()) or "what-if"
     own.data.setdefault("id", id if IDENTIFIER.fullmatch(id) else "what-if")
     own.data.setdefault("title", words[:1].upper() + words[1:])
+
+
+def keep_the_past(inherited: MergedSource, own: MergedSource) -> None:
+    """Read a later `span.from` as `start`, in place. It would bring the members, charters and leaders of the first day along.
+
+    A file that gives its own members or reference, or ignores `past-dropped`, means another first day.
+    """
+    path = ("span", "from")
+    first, day = _valid_day(inherited.value(path)), _valid_day(own.value(path))
+    has_members = any("members" in entry for _, entry in mapping_entries(own.data.get("organisations")))
+    if first is None or day is None or has_members or "reference" in own.data or "events" in (own.data.get("replace") or ()):
+        return
+    if not any(first <= str(event.get("at")) < day for _, event in mapping_entries(inherited.data.get("events"))):
+        return
+    message = f"span.from: the inherited events before {day} are dropped, so members, charters and leaders stay as on {first}"
+    warning = own.fault("past-dropped", path, message, "remove it, and write only `start`", severity="warning")
+    if own.data.get("start", day) != day or not without_ignored([warning], own.documents()):
+        own.warnings += (warning,)
+        return
+    document, inside = own.inside(path)
+    if "start" not in own.data:  # messages about `start` point to the line that stands for it
+        places: dict[KeyPath, SourceLocation] = {(): document.place(inside)}
+        own.data["start"], own.origins["start",] = day, (Document(day, places, document.lines, places), ("start",))
+    own.drop(path)
 
 
 def drop_the_past(inherited: MergedSource) -> None:
@@ -78,7 +103,7 @@ def _valid_day(value: object) -> str | None:
 def dated_too_early(written: MergedSource, layers: Sequence[MergedSource], start: str) -> Iterator[Diagnostic]:
     """Yield a diagnostic for each event that an author adds to a history, or bookmark of a late start, dated before `start`.
 
-    It is an error if one file has both. Earlier releases accepted the other cases, so those are warnings.
+    It is an error if one file has both. Otherwise it is a warning, which the author of a what-if can lift.
     """
     variants = [layer for layer in layers if "extends" in layer.data and not _is_shipped(layer)]
     start_file = file_of(written, ("start",))

@@ -31,7 +31,9 @@ def drop_retired_parameters(written: MergedSource) -> list[Diagnostic]:
         else:
             continue
         hint = "remove it; `article4 show rules --numbers` lists the current parameters and their ranges"
-        warnings.append(written.fault("retired-parameter", ("parameters", name), message, hint, at_key=True, severity="warning"))
+        path = ("parameters", name)
+        code = "unknown-parameter" if written.origin(path)[1] else "retired-parameter"  # only an override has a root path
+        warnings.append(written.fault(code, path, message, hint, at_key=True, severity="warning"))
         if name not in STILL_READABLE:
             written.drop(("parameters", name))
     return warnings

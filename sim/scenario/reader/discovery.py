@@ -6,7 +6,6 @@ them.
 
 import importlib.resources
 import os
-from contextlib import suppress
 from pathlib import Path
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
@@ -69,17 +68,23 @@ def find(name_or_path: str | os.PathLike[str]) -> Path:
         raise ScenarioError([Diagnostic("error", "unreadable-file", None, message)]) from None
 
 
-def namesake_here(name: str) -> str | None:
-    """Return the scenario in the current folder that is called `name`, if `find` takes that name for another one."""
-    own = next((one for one in (name, *(name + ending for ending in ENDINGS)) if _main_file_of(Path(one)).is_file()), None)
-    with suppress(ScenarioError):
-        if own is not None and find(name).resolve() != _main_file_of(Path(own)).resolve():
-            return own
-    return None
+def unambiguous(text: str) -> str:
+    """Return what a user gives as a scenario. Raises ScenarioError for an id that is also a file in the current folder."""
+    own = next((one for one in (text, *(text + end for end in ENDINGS)) if os.path.isfile(_main_file_of(Path(one)))), None)
+    try:
+        other = own and find(text)
+    except ScenarioError:  # loading reports it
+        return text
+    if not own or not other or other.resolve() == _main_file_of(Path(own)).resolve():
+        return text
+    kind = "a shipped" if shipped_id(other) else "an installed"
+    message = f"{quote(text)} is the id of {kind} scenario, and also names {own} in this folder"
+    hint = f"write ./{own} for yours; for the other, rename or move {own}"
+    raise ScenarioError([Diagnostic("error", "ambiguous-name", None, message, hint)])
 
 
 def _main_file_of(path: Path) -> Path:
-    return path / MAIN_FILE if path.is_dir() else path
+    return path / MAIN_FILE if os.path.isdir(path) else path
 
 
 def path_named(text: str) -> Path:

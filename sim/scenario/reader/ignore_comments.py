@@ -1,11 +1,11 @@
 """Read the comments that suppress a warning on their line or the next: `# article4: ignore[key] reason`."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from sim.scenario.errors import Diagnostic, SourceLocation
-from sim.scenario.reader.merged_source import MergedSource
+from sim.scenario.reader.document import Document
 
 _BEGINNING = "article4:"
 _COMMENT = re.compile(r"(?:^|\s)#\s*article4:\s*ignore\b\s*(?:\[(?P<keys>[^\]]*)\])?(?P<reason>.*)$")
@@ -27,17 +27,22 @@ class Ignore(NamedTuple):
             and fault.key in self.keys
             and place is not None
             and place.file == self.place.file
-            and place.line - self.place.line in (0, 1)
+            and (place.line - self.place.line == 1 or (place.line, fault.source_line) == (self.place.line, self.line))
         )
 
 
-def ignores_in(written: MergedSource) -> list[Ignore]:
-    """Return all ignore comments in a scenario's files."""
-    files: dict[str, tuple[str, ...]] = {}
-    for document in {id(document): document for document, _ in written.origins.values()}.values():
+def comment_for(key: str, reason: str) -> str:
+    """Return the comment that ignores a code."""
+    return f"# {_BEGINNING} ignore[{key}] {reason}"
+
+
+def ignores_in(documents: Iterable[Document]) -> list[Ignore]:
+    """Return all ignore comments in some files."""
+    files: list[tuple[str, tuple[str, ...]]] = []  # all overrides have one name
+    for document in documents:
         if document.may_mention(_BEGINNING):
-            files |= document.files()
-    return [ignore for name, lines in files.items() for ignore in _in_file(name, lines)]
+            files += document.files().items()
+    return [ignore for name, lines in dict.fromkeys(files) for ignore in _in_file(name, lines)]
 
 
 def _in_file(name: str, lines: tuple[str, ...]) -> Iterable[Ignore]:
@@ -51,7 +56,7 @@ def _in_file(name: str, lines: tuple[str, ...]) -> Iterable[Ignore]:
             yield Ignore(SourceLocation(name, number, line.index("#", found.start()) + 1), line, keys, found["reason"].strip())
 
 
-def without_ignored(faults: tuple[Diagnostic, ...], written: MergedSource) -> tuple[Diagnostic, ...]:
+def without_ignored(faults: Sequence[Diagnostic], documents: Iterable[Document]) -> tuple[Diagnostic, ...]:
     """Return the diagnostics that no comment with a reason suppresses."""
-    ignores = [ignore for ignore in ignores_in(written) if ignore.reason] if faults else []
+    ignores = [ignore for ignore in ignores_in(documents) if ignore.reason] if faults else []
     return tuple(fault for fault in faults if not any(ignore.covers(fault) for ignore in ignores))

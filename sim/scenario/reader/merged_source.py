@@ -95,6 +95,10 @@ class MergedSource:
     variants: tuple[tuple[str, ...], ...] = ()
     """The files of this scenario and of each parent in turn, for as long as they inherit their events."""
 
+    def documents(self) -> list[Document]:
+        """Return each document that supplies a value, once."""
+        return [*{id(document): document for document, _ in self.origins.values()}.values()]
+
     def value(self, path: KeyPath) -> Any:
         """Return the value at a path, or None."""
         node: Any = self.data

@@ -11,11 +11,13 @@ from pydantic import ValidationError
 from sim.scenario.errors import Diagnostic, ScenarioError, nearest, quote
 from sim.scenario.models.introspection import describe_value
 from sim.scenario.reader.amount_suggestions import cut_number
-from sim.scenario.reader.cache import parse_record
+from sim.scenario.reader.cache import parse_record, read
 from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.ignore_comments import without_ignored
 from sim.scenario.reader.text_files import MAX_FAULTS, bytes_of
 from sim.scenario.record.record_schema import NOTES, Entry
 from sim.scenario.record.record_values import folded, misspelling_of
+from sim.scenario.treatment import answered, refused
 from sim.utils.input_warnings import warn_about_input
 
 Model = TypeVar("Model", bound=Entry)
@@ -107,10 +109,12 @@ def _validated(name: str, content: bytes, schema: type[Model]) -> tuple[Model, R
 
 
 def report(faults: Sequence[Diagnostic], kind: type[RecordError] = RecordError) -> None:
-    """Raise `kind` if there is an error among the diagnostics; otherwise issue each as an `InputWarning`."""
-    if any(fault.severity == "error" for fault in faults):
-        raise error_of(faults, kind)
-    for fault in _in_order(faults):
+    """Raise `kind` if a diagnostic refuses the record; otherwise issue each that goes with the answer as an `InputWarning`."""
+    files = {fault.place.file for fault in faults if fault.place is not None and fault.severity == "warning"}
+    faults = without_ignored(faults, (read(Path(file)) for file in files))
+    if errors := refused(faults):
+        raise error_of([*errors, *answered(faults)], kind)
+    for fault in _in_order(answered(faults)):
         warn_about_input(fault.render())
 
 
@@ -126,7 +130,7 @@ def _in_order(faults: Iterable[Diagnostic]) -> list[Diagnostic]:
     """Return up to `MAX_FAULTS` diagnostics, errors first and then by line. An ignored key is reported only once."""
     distinct: dict[object, Diagnostic] = {}
     for fault in faults:
-        is_note = (fault.severity, fault.key) == ("warning", "unknown-key")
+        is_note = fault.key == "unread-key"
         distinct.setdefault((fault.message.rpartition(".")[2], fault.suggestion) if is_note else fault, fault)
     return sorted(distinct.values(), key=lambda fault: (fault.severity != "error", fault.place or ("", 0, 0)))[:MAX_FAULTS]
 
@@ -192,7 +196,7 @@ def _unknown_keys(
             continue
         if key in (*NOTES, *schema.NOTE_KEYS):
             if meant := misspelling_of(key, lacking):
-                yield here.fault("unknown-key", "is ignored", f"did you mean {quote(meant)}?", "warning", at_key=True), None
+                yield here.fault("unread-key", "is ignored", f"did you mean {quote(meant)}?", "warning", at_key=True), None
             continue
         instead = schema.MISTAKEN_KEYS.get(folded(key), "")
         if instead and source.at(*instead.split(".")).value is not None:
@@ -212,7 +216,7 @@ def _unknown_keys(
             remedy = f"the keys here are {', '.join(fields)}; begin the key of a note with x-"
             if data[key] is None:
                 remedy = f"if it continues the value before the comma, put that value in quotes; {remedy}"
-            yield here.fault("unknown-key", f"{cause}, so it is ignored", remedy, "warning", at_key=True), None
+            yield here.fault("unread-key", f"{cause}, so it is ignored", remedy, "warning", at_key=True), None
     misplaced = {name: path for name, path in lacking.items() if name not in SHARED_KEYS}
     for name, field in fields.items():
         part, collection = _entry_in(field.annotation), get_origin(field.annotation)

@@ -64,7 +64,8 @@ def unknown_state_diagnostics(occasions: Iterable[Occasion], scenario: Scenario,
                 effect = "" if is_error else ", so this counts as no appeal" if loses_appeal else ", so it is left out"
                 hint = f"did you mean {quote(spellings[meant])}?" if meant else did_you_mean(name, scenario.states)
                 remedy = hint or f"write one of {', '.join(scenario.states)}"
-                yield source.fault("unknown-name", cause + effect, remedy, "error" if is_error else "warning")
+                code = "unknown-name" if is_error or meant is not None else "state-left-out"
+                yield source.fault(code, cause + effect, remedy, "error" if is_error else "warning")
 
 
 def _ids_by_spelling(scenario: Scenario) -> dict[str, str]:

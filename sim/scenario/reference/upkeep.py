@@ -74,7 +74,7 @@ def with_current_reference(loaded: LoadedScenario, build: Builder) -> LoadedScen
     except ValueError as error:
         message = f"the reference of {unchanged.scenario.id} cannot be measured: {error}"
         hint = "if a pool was full, raise it under `capacity` in that scenario; `reference: none` runs without a reference"
-        raise ScenarioError([loaded.written.fault("no-reference", ("history",), message, hint)]) from None
+        raise ScenarioError([loaded.written.fault("bad-reference", ("history",), message, hint)]) from None
     if written is not None and is_incomplete:  # every chance that it has stays, so the other states keep their history
         reference = written.model_copy(
             update={key: getattr(reference, key) | rows for key, rows in written if isinstance(rows, dict)}

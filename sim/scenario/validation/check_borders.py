@@ -34,7 +34,7 @@ def check_borders(review: ValidationContext) -> None:
             usable.append(region)
             if crossing := self_crossing(region.outline):
                 hint = "look at the result on the map, or redraw it so that it never crosses itself"
-                review.warn("bad-border", path, f"the outline was repaired: {crossing}", hint)
+                review.warn("repaired-border", path, f"the outline was repaired: {crossing}", hint)
     if not usable:
         return
     result = cut(tuple(usable))

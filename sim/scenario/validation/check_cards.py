@@ -14,11 +14,13 @@ def check_card_triggers(review: ValidationContext) -> None:
             _check_one_trigger(review, name, card)
         if card.delay and card.on is None and not isinstance(card.after, str):
             message = "a delay counts from `on` or from an event under `after`, and this card has neither"
-            review.error("stray-key", (*path, "delay"), message, "remove it")
+            review.error("conflicting-key", (*path, "delay"), message, "remove it")
         if card.cooldown and not card.is_triggered and (card.is_by_itself or name.startswith(ASKED)):
-            review.warn("stray-key", (*path, "cooldown"), "it has no effect on a card that comes this way", "remove it")
+            review.warn("conflicting-key", (*path, "cooldown"), "it has no effect on a card that comes this way", "remove it")
         elif card.cooldown and card.once:
-            review.warn("stray-key", (*path, "cooldown"), "the card comes only once", "write `once: false` to let it repeat")
+            review.warn(
+                "conflicting-key", (*path, "cooldown"), "the card comes only once", "write `once: false` to let it repeat"
+            )
 
 
 def _check_one_trigger(review: ValidationContext, name: str, card: CardEntry) -> None:
@@ -36,4 +38,4 @@ def _check_one_trigger(review: ValidationContext, name: str, card: CardEntry) ->
         message = f"`{last}` is a second trigger beside `{others[0]}`"
     else:
         return
-    review.error("stray-key", ("cards", name, last), message, remedy, at_key=True)
+    review.error("conflicting-key", ("cards", name, last), message, remedy, at_key=True)

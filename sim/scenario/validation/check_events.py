@@ -30,7 +30,7 @@ def check_dates(review: ValidationContext) -> None:
         for name, entry in getattr(review.scenario, section).items():
             if entry.appears is not None and entry.appears > span.last:
                 message = f"{entry.appears} is after the span, which ends on {span.last}"
-                review.warn("outside-span", (section, name, "appears"), message)
+                review.warn("beyond-span", (section, name, "appears"), message)
 
 
 def check_triggers(review: ValidationContext) -> None:
@@ -39,15 +39,15 @@ def check_triggers(review: ValidationContext) -> None:
         path: KeyPath = ("events", name)
         if event.delay and event.after is None and event.on is None:
             message = "a delay counts from `after` or `on`, and this event has neither"
-            review.error("stray-key", (*path, "delay"), message)
+            review.error("conflicting-key", (*path, "delay"), message)
         if event.cooldown and event.once:
-            review.warn("stray-key", (*path, "cooldown"), "the event happens only once; write once: false to let it repeat")
+            review.warn("conflicting-key", (*path, "cooldown"), "the event happens only once; write once: false to let it repeat")
         if not event.once and event.at is not None:
-            review.warn("stray-key", (*path, "once"), "a dated event happens only once and cannot repeat")
+            review.warn("conflicting-key", (*path, "once"), "a dated event happens only once and cannot repeat")
         if event.occurs == "decided" and event.decider is None:
             review.error("no-decider", (*path, "occurs"), "a decided event needs a state under `decider`")
         if event.decider is not None and event.occurs != "decided":
-            review.warn("stray-key", (*path, "decider"), "`decider` has no effect unless the event has occurs: decided")
+            review.warn("conflicting-key", (*path, "decider"), "`decider` has no effect unless the event has occurs: decided")
 
 
 def check_chains(review: ValidationContext) -> None:
@@ -97,7 +97,7 @@ def check_hazards(review: ValidationContext) -> None:
         check_period(review, path, hazard.since, hazard.until)
         if hazard.by_dispute and (hazard.state is not None or hazard.aggressor is not None):
             message = "a hazard by dispute takes both sides from the dispute: remove state and aggressor"
-            review.error("stray-key", (*path, "by_dispute"), message)
+            review.error("conflicting-key", (*path, "by_dispute"), message)
         if hazard.state is not None and hazard.state == hazard.aggressor:
             review.error("self-aggression", (*path, "aggressor"), f"{hazard.state} cannot be both the aggressor and the target")
         if hazard.by_dispute and not review.scenario.disputes:

@@ -1,4 +1,4 @@
-"""Check a scenario's geography while it is loaded, so that every command that runs it can warn."""
+"""Check a scenario's geography while it is loaded."""
 
 from collections.abc import Callable
 from functools import cache
@@ -12,7 +12,6 @@ from sim.scenario.validation.check_positions import check_capitals, check_outlin
 from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.geography_context import GeographyContext
 
-GEOGRAPHY_CODES = ("misplaced", "swapped-coordinates", "circular-places", "unusable-approach", "unused-town")
 CHECKS = (check_outlines, check_capitals, check_points, check_places, check_front_towns, check_approaches)
 """Positions come first, because a misplaced town explains what is wrong with its axis."""
 

@@ -145,9 +145,9 @@ def check_period(review: ValidationContext, path: KeyPath, since: date | None, u
     if since is not None and until is not None and until <= since:
         review.error("backward-period", (*path, "until"), f"{until} is not after the start, {since}")
     elif since is not None and since > span.last:
-        review.warn("outside-span", (*path, "since"), f"{since} is after the span, which ends on {span.last}")
+        review.warn("beyond-span", (*path, "since"), f"{since} is after the span, which ends on {span.last}")
     elif until is not None and until < span.first:
-        review.warn("outside-span", (*path, "until"), f"{until} is before the span, which begins on {span.first}")
+        review.warn("beyond-span", (*path, "until"), f"{until} is before the span, which begins on {span.first}")
 
 
 def _overlap(since: date | None, until: date | None, other_since: date | None, other_until: date | None) -> bool:

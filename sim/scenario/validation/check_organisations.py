@@ -75,7 +75,7 @@ def check_offices(review: ValidationContext) -> None:
             for state in vote.veto if isinstance(vote.veto, list) else ():
                 if state in review.scenario.states and state not in members:
                     where = (*path, "charter", "votes", matter, "veto")
-                    review.warn("office-of-outsider", where, f"{state} is not a member of {name} on the first day")
+                    review.warn("veto-of-outsider", where, f"{state} is not a member of {name} on the first day")
 
 
 def check_other_alliances(review: ValidationContext) -> None:

@@ -1,7 +1,7 @@
 """The consistency checks of a scenario, with one function per check.
 
 Checks assume a valid structure: `schema` defines what a file may contain, and `references` verifies the ids that it names.
-Warnings do not prevent a scenario from running.
+A scenario with warnings can still be built; `sim.scenario.treatment` decides whether it runs.
 """
 
 from collections.abc import Callable
@@ -67,7 +67,7 @@ def check_capacity(review: ValidationContext) -> None:
     council = max((len(review.members(one)) for one in review.scenario.organisations.values()), default=0)
     if capacity.decisions < 2 * council:
         message = f"{capacity.decisions} decisions are too few for a council of {council}: one motion asks every member"
-        review.warn("capacity", (*path, "decisions"), message)
+        review.warn("small-pool", (*path, "decisions"), message)
     needed = bytes_needed(review.scenario)
     if needed > MAX_BYTES:
         message = f"the world state would need {needed // 1000000} MB; the limit is {MAX_BYTES // 1000000} MB"

@@ -26,7 +26,7 @@ class ValidationContext:
         self.faults.append(self.written.fault(key, path, f"{dotted(path)}: {message}", hint, at_key=at_key))
 
     def warn(self, key: str, path: KeyPath, message: str, hint: str | None = None, *, at_key: bool = False) -> None:
-        """Report something that is valid but probably unintended."""
+        """Report something that is probably unintended, but does not keep the scenario from being built."""
         text = f"{dotted(path)}: {message}"
         self.faults.append(self.written.fault(key, path, text, hint, at_key=at_key, severity="warning"))
 

@@ -97,7 +97,7 @@ def weighed_events(scenario: Scenario) -> Iterator[str]:
 def check_history(review: ValidationContext) -> None:
     """Check conditioned events and the reference.
 
-    Most are warnings: a variant written before its base had living history may have changed what they refer to, and must load.
+    Most are warnings: a variant may have changed what an inherited event refers to, and must still be built.
     """
     scenario, reference = review.scenario, review.scenario.reference
     if scenario.history != "living":
@@ -111,7 +111,7 @@ def check_history(review: ValidationContext) -> None:
         path = ("events", name)
         if event.occurs != "conditioned":
             if event.risk is not None:
-                review.warn("stray-key", (*path, "risk"), "`risk` has no effect unless the event has occurs: conditioned")
+                review.warn("conflicting-key", (*path, "risk"), "`risk` has no effect unless the event has occurs: conditioned")
         elif event.at is None:
             message = "a conditioned event needs a date; without one it happens whenever its conditions hold"
             review.warn("bad-conditioned", (*path, "occurs"), message, "give it `at`, or set `occurs: fixed`")

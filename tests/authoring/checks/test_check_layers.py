@@ -7,13 +7,14 @@ from pathlib import Path
 import pytest
 
 from sim.authoring.checks.check import report
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.diagnostic_codes import ENTRIES, KEYS
-from sim.authoring.checks.finding import LAYERS, Finding, folded
-from sim.authoring.checks.passes.registry import PASSES, run_passes
+from sim.authoring.checks.passes.registry import PASSES
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.cli import main
+from sim.scenario.diagnostic_codes import ENTRIES, KEYS
 from sim.scenario.errors import Diagnostic, SourceLocation
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import LAYERS, Finding, folded
+from sim.scenario.lint.passes.registry import run_passes
 from sim.scenario.load import examine, examine_text
 from sim.scenario.reader.discovery import shipped
 
@@ -236,7 +237,7 @@ def test_a_pass_that_breaks_down_does_not_stop_the_others():
         raise ZeroDivisionError("of course")
 
     text = changed("pairs:", "flags: {open: false}\npairs:")
-    view = LintContext.of(examine_text(text, "a.yaml"))
+    view = examine_text(text, "a.yaml").lint_context()
     found = run_passes(view, (broken_pass, *PASSES))
     assert [one.fault.key for one in found] == ["pass-failed", "flag-unused"]
     assert "broken pass crashed (ZeroDivisionError: of course)" in found[0].fault.message

@@ -3,10 +3,10 @@
 import pytest
 
 from sim.authoring.checks.check import report
-from sim.authoring.checks.passes.impossible_effects import NEEDED_BY, NEEDS, needed_by
 from sim.authoring.new_scenario import create_scenario
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.geography.map_regions import borders, lands
+from sim.scenario.lint.passes.impossible_effects import NEEDED_BY, NEEDS, needed_by
 from sim.scenario.load import load
 from sim.scenario.models.effects import EFFECTS
 from sim.scenario.models.encoder import Lookup

@@ -227,7 +227,7 @@ SLIPS = (
     ("scenario", "name: {en: Galia, ru: Галия}", "name: Galia\n    flag: {bands: [#ff0000, #ffffff]}",
      "syntax", "neighbours", "what follows a # is a comment: put a colour in quotes, '#0050a0'"),
     ("scenario", "focus: LEAGUE", "alliance: LEAGUE", "unknown-key", "alliance", "did you mean \"focus\"?"),
-    ("scenario", "format: 2", "format: 99", "unknown-format", "99\n", "it was written for a newer Article 4: install a newer one"),
+    ("scenario", "format: 2", "format: 99", "unknown-format", "99", "it was written for a newer Article 4: install a newer one"),
     ("scenario", "format: 2", "format: '2'", "unknown-format", "'2'\n", "write 8"),
 )  # fmt: skip
 

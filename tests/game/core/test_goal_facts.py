@@ -4,7 +4,6 @@ from datetime import date
 
 import pytest
 
-from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.passes.goals import goals_that_never_hold
 from sim.game.forecasting.goal_chances import GoalOdds
 from sim.game.forecasting.rollouts import Rollouts
@@ -179,7 +178,7 @@ def test_chances_are_blind_to_the_script_and_follow_a_changed_world(tmp_path):
     ],
 )
 def test_a_goal_that_can_never_hold_gets_one_message(tmp_path, aim, cause):
-    view = LintContext.of(examine(written(tmp_path, aim)))
+    view = examine(written(tmp_path, aim)).lint_context()
     goals_that_never_hold(view)
     assert [cause in str(finding.fault.message) for finding in view.findings] == [True] * (cause is not None)
 

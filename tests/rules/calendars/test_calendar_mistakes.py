@@ -3,11 +3,11 @@
 import pytest
 from calendar_game import FIVE, WITH_RIVAL, Play
 
-from sim.authoring.checks.context import LintContext
 from sim.authoring.checks.passes.calendars import occasions_that_never_arise
-from sim.authoring.checks.passes.registry import run_passes
 from sim.rules.orders.order import Order
 from sim.scenario.errors import ScenarioError
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.passes.registry import run_passes
 from sim.scenario.load import load
 
 ACT = "calendar.acts=[{{visits: [{}], summit: {{day: {}, title: S}}}}]"

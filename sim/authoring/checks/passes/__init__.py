@@ -1,1 +1,1 @@
-"""The static checks of `article4 check`, one module per subject. `registry` lists them."""
+"""The checks that only `article4 check` applies, because they give advice. `registry` lists them."""

@@ -4,13 +4,12 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 from functools import partial
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, LIKELY
-from sim.authoring.checks.passes.goals import known_between
-from sim.authoring.checks.reachability import Reachability
 from sim.rules.vocab.calendars import OUTCOMES
 from sim.rules.vocab.cards import ASKED, ME
 from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, LIKELY
+from sim.scenario.lint.reachability import Reachability, known_between
 from sim.scenario.models.effects.entry import EffectEntry
 from sim.scenario.models.effects.quantities import Set, Shift
 

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
-from sim.authoring.checks.context import LintContext
 from sim.rules.vocab.cards import ASKED
+from sim.scenario.lint.context import LintContext
 from sim.scenario.models.card_logic.card_conditions import split_condition, without_brackets
 from sim.scenario.models.cards import CardEntry, first_deal
 from sim.scenario.models.schema import Scenario

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Mapping
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
 from sim.rules.vocab.cards import ASKED, LEFT
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.models.card_logic.card_conditions import ANSWERED, split_condition
 from sim.scenario.models.cards import CardEntry, first_deal
 from sim.scenario.reader.document import KeyPath

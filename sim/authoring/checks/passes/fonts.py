@@ -1,8 +1,9 @@
 """Check that the window can draw a scenario's texts."""
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, Finding
 from sim.scenario.errors import Diagnostic, SourceLocation
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, Finding
+from sim.scenario.merging.extends import folders_of
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.document import KeyPath
 from sim.utils.language.font_files import FOLDER, FontFile, is_drawable, read_fonts
@@ -11,7 +12,7 @@ from sim.utils.language.font_files import FOLDER, FontFile, is_drawable, read_fo
 def letters_without_font(view: LintContext) -> None:
     """Report unusable font files, and for each language the first text with a letter that no font has."""
     fonts: list[FontFile] = []
-    for folder in view.folders:
+    for folder in folders_of(view.layers):
         usable, faults = read_fonts(folder)
         fonts += usable.values()
         for file, error in faults.items():

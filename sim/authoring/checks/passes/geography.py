@@ -1,7 +1,7 @@
 """Check the geography of a scenario that lies among the shipped ones, which loading takes on trust."""
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import finding_of
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import finding_of
 from sim.scenario.merging.authorship import files_in
 from sim.scenario.reader.discovery import is_shipped_file
 from sim.scenario.validation.check_geography import geography_warnings

@@ -3,14 +3,12 @@
 from datetime import date
 from functools import partial
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, LIKELY
-from sim.authoring.checks.reachability import OF_EVENTS, Reachability
-from sim.rules.script import opcodes
 from sim.rules.vocab.goals import BY_THE_DAY
-from sim.scenario.bytecode.bounds import Bounds
 from sim.scenario.bytecode.compile_goals import compile_goal
 from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, LIKELY
+from sim.scenario.lint.reachability import Reachability, known_between
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.goals import GoalSource, written_goals
 from sim.scenario.models.schema import Scenario
@@ -50,14 +48,3 @@ def end_of_game(scenario: Scenario, source: GoalSource) -> tuple[date, str]:
         return scenario.span.last, "span"
     mark = scenario.bookmarks[source.bookmark]
     return (mark.evening, "evening") if mark.evening else (mark.until, "until")
-
-
-def known_between(view: LintContext, reach: Reachability, first: date, last: date, op: int, a: int, b: int) -> Bounds | None:
-    """Return the bounds of a lookup on the days from `first` to `last`, or None."""
-    if op == opcodes.TODAY:
-        return Bounds(first.toordinal(), last.toordinal())
-    if op == opcodes.YEAR:
-        return Bounds(first.year, last.year)
-    if op in OF_EVENTS and a < len(view.names.events) and reach.earliest(view.names.events[a]) > last:
-        return OF_EVENTS[op]
-    return reach.known(op, a, b)

@@ -8,9 +8,9 @@ from difflib import get_close_matches
 from functools import cached_property
 from typing import NamedTuple
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
 from sim.rules.vocab.history import DEMOCRATIC
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit

@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
-from sim.authoring.checks.context import LintContext, conditions_of
-from sim.authoring.checks.reachability import Reachability
+from sim.scenario.lint.context import LintContext, conditions_of
+from sim.scenario.lint.passes.scripted_ends import AFTERMATH_DAYS
+from sim.scenario.lint.reachability import Reachability
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.crises import CrisisEffect
@@ -19,8 +20,6 @@ CODE = "presumed-outcome"
 WITHOUT_OUTCOME = ("trafficking", "disaster", "pressure")
 AT_WAR = 0.5
 """The share of its forces from which a state is taken to be still at war."""
-AFTERMATH_DAYS = 90
-"""A change of leader this soon after a crisis, and conditional on it, is taken to be its result."""
 
 
 def presumed_outcomes(view: LintContext) -> None:

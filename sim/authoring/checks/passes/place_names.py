@@ -1,8 +1,8 @@
 """Check the dated names of places."""
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
 from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 
 
 def unknown_dated_places(view: LintContext) -> None:

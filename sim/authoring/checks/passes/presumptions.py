@@ -2,11 +2,11 @@
 
 from collections.abc import Iterable
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import LIKELY
 from sim.scenario.bytecode.compile_cards import Deck
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.satisfiability import is_possible, negated
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import LIKELY
 from sim.scenario.models.card_logic.card_conditions import split_condition
 from sim.scenario.models.card_logic.card_events import PREFIX
 from sim.scenario.models.effects import choice_in

@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator
 from datetime import date
 
-from sim.authoring.checks.context import LintContext, conditions_of
-from sim.authoring.checks.finding import POSSIBLE
 from sim.scenario.attack_obstacles import crises_of
-from sim.scenario.geography.map_regions import lands
+from sim.scenario.lint.context import LintContext, conditions_of
+from sim.scenario.lint.finding import POSSIBLE
+from sim.scenario.lint.passes.lands import owner_of
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import first_day_of
 from sim.scenario.models.effects import bodies
@@ -54,22 +54,16 @@ def _tell(view: LintContext, path: tuple[str, ...], piece: str, owner: str, take
 
 def _victim(view: LintContext, piece: str, taker: str | None, day: date | None) -> str | None:
     """Return the state that owns a piece on a day, or None if it is no state of the scenario or the taker may be the owner."""
-    scenario, owner = view.scenario, None
+    scenario = view.scenario
     if taker not in scenario.states:
         return None
     cessions = (body for event in scenario.events.values() for body in bodies(event.do) if isinstance(body, Cede))
     if any(body.piece == piece and body.to == taker for body in cessions):
         return None
-    if (atlas := lands()) is not None and piece in (atlas := atlas.with_regions(scenario.map.regions)).pieces:
-        owner = atlas.owners[atlas.pieces.index(piece)]
-    for name in (owner, piece):  # the assignment of a piece takes precedence over that of its country
-        owner = next((state for state, pieces in scenario.map.shown_as.items() if name in pieces), owner)
     entry = scenario.map.pieces.get(piece)
-    dated = sorted(((first_day_of(moment), who) for moment, who in ((entry and entry.owner) or {}).items()), key=lambda x: x[0])
-    if day is None and any(who == taker for _, who in dated):
+    if day is None and taker in ((entry and entry.owner) or {}).values():
         return None
-    for since, who in dated:
-        owner = who if since <= (day or scenario.span.first) else owner
+    owner = owner_of(view, piece, day)
     return owner if owner in scenario.states and owner != taker else None
 
 

@@ -3,9 +3,9 @@
 import re
 from fnmatch import fnmatchcase
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
 from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.short_text import PLACEHOLDERS, STORY_PLACEHOLDERS

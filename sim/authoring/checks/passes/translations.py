@@ -3,8 +3,8 @@
 from collections import Counter
 from pathlib import Path
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, LIKELY, Finding
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, LIKELY, Finding
 from sim.scenario.merging.extends import FAULTS_ON_LOADING
 from sim.scenario.models.translations import find_texts
 from sim.scenario.reader.catalogues import context_of
@@ -23,11 +23,11 @@ SHOWN = 3
 
 def unused_entries(view: LintContext) -> None:
     """Report the entries of the scenario's own catalogues that match no text, and the unusable ones that loading left out."""
-    if not view.catalogues:
+    if not view.layers[-1].catalogues:
         return
     texts = view.written.english_texts
     english_texts, keys = set(texts.values()), {(context_of(path), english) for path, english in texts.items()}
-    for catalogue in view.catalogues:
+    for catalogue in view.layers[-1].catalogues:
         faults = catalogue.faults[FAULTS_ON_LOADING:]
         for (context, english), line in catalogue.content.lines.items():
             if english not in english_texts:
@@ -46,7 +46,7 @@ def missing_translations(view: LintContext) -> None:
     places = find_texts(view.written.data)
     if lacking := [place.path for place in places if "en" not in place.by_language]:
         _tell(view, "no-english", lacking, "this text has no English", None, CERTAIN)
-    catalogued = {catalogue.language for catalogue in view.catalogues}
+    catalogued = {catalogue.language for catalogue in view.layers[-1].catalogues}
     for of_the_game in (False, True):
         part = [place for place in places if (place.path[0] in PLAYED) == of_the_game]
         counts = Counter(code for place in part for code in place.by_language if code != "en")

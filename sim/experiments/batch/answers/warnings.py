@@ -1,4 +1,4 @@
-"""How the runs of a batch differ from what its author wrote: events that never happen, skipped entries and failed runs."""
+"""How the runs of a batch differ from what its author wrote: absent events, the scenario's warnings and failed runs."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -18,7 +18,9 @@ def warnings_of(summary: Data) -> Iterator[str]:
         is_exact = one["event"] in summary.get("own", {}).get("events", ()) or one["runs"] >= completed_runs(summary)
         where = "no run" if is_exact else f"none of the first {one['runs']} runs"
         yield f"“{short_title(one['title'], LONGEST_TITLE)}” happens in {where}: {one['cause']}."
-    yield from summary.get("variant", {}).get("skipped", ())
+    explained = tuple(f"events.{one['event']}{end}" for one in _absent(summary) for end in ".:")
+    stored = summary.get("warnings") or summary.get("variant", {}).get("skipped", ())  # the second is of format 7
+    yield from (text for text in stored if not text.startswith(explained))
     yield from filter(None, [failed_runs_text(summary)])
 
 

@@ -13,7 +13,6 @@ from sim.scenario.merging.voting import AMENDMENT
 from sim.scenario.models.schema import Scenario
 from sim.scenario.own_entries import written_paths
 from sim.scenario.reader.discovery import shipped_id
-from sim.scenario.skipped_entries import skipped_entries
 
 Data = dict[str, Any]
 MOST_STATES = 2
@@ -24,7 +23,7 @@ SETTINGS = {"states": "the data of states", "pairs": "relations", "organisations
 def describe_variant(loaded: LoadedScenario) -> Data:
     """Return a variant's `parent`, its `changes` in words, their `states`, and the days `since` and `until`; {} for a world.
 
-    `events` are those that an author expects to happen, and `skipped` has a sentence for each entry that the runs ignore.
+    `events` are those that an author expects to happen.
     """
     written, scenario = loaded.written, loaded.scenario
     own = written.origins[()][0].data
@@ -46,7 +45,6 @@ def describe_variant(loaded: LoadedScenario) -> Data:
         "parent": parents if isinstance(parents, str) else parents[0],
         "changes": changes,
         "events": [] if is_shipped else [name for name in events if name not in written.never and not _is_off(scenario, name)],
-        "skipped": skipped_entries(loaded),
         "since": max(min(days, default=scenario.first_day), scenario.first_day).isoformat(),
         "until": scenario.span.last.isoformat(),
         "members": [*scenario.organisations[scenario.focus].members],

@@ -6,6 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from sim.game.core.players import PERSON
+from sim.game.core.setup import Setup
 from sim.game.session import Game
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_plural
@@ -52,7 +53,7 @@ class Briefing(Loading[Game]):
         self, app: "App", start: FeaturedStart, make: Callable[[], Game] | None = None, others: Sequence[FeaturedStart] = ()
     ) -> None:
         """Begin to `make` the game: by default the tutorial, or the start as it was balanced, with a random seed."""
-        usual = partial(Game.start, start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark)
+        usual = partial(Game.of, Setup(start.world.id, secrets.randbelow(10**9), {start.state: PERSON}, bookmark=start.bookmark))
         make = make or (begin_tutorial if start.world.id == TUTORIAL else usual)
         super().__init__(app, make, partial(game_screen, app))
         self.start, self.is_accepted = start, False

@@ -21,6 +21,7 @@ from sim.scenario.reader.catalogues import Translations, catalogues_of
 from sim.scenario.reader.discovery import find, path_named, shipped
 from sim.scenario.reader.installed import installed_paths, own_folder
 from sim.scenario.record.recorded_decisions import RecordError
+from sim.scenario.treatment import sentence_of
 
 WORLD = "real-timeline"
 FIRST = (WORLD, "siberia", "preserved-ussr", "ukraine-intervention")
@@ -57,6 +58,7 @@ class ScenarioList:
         self.ids = (*ids,) if named in ids else (named, *ids)
         self.loaded: dict[str, Scenario] = {}
         self.errors: dict[str, str] = {}
+        self.warnings: dict[str, str] = {}
         self.thread: threading.Thread | None = None
 
     def title(self, id: str) -> str:
@@ -75,7 +77,11 @@ class ScenarioList:
         try:
             # Building a user's scenario may measure its reference, for which the picker should not wait.
             built = start_of(id, (), "scripted", False).scenario if id in self.shipped else None
-            self.loaded[id] = built if built is not None and built.start is None else with_added_crisis(load(id))
+            if built is None or built.start is not None:
+                loaded = load(id)
+                self.warnings[id] = " ".join(map(sentence_of, loaded.warnings))
+                built = with_added_crisis(loaded)
+            self.loaded[id] = built
         except (ScenarioError, RecordError, ValueError, OSError) as error:
             self.errors[id] = str(error)
         except Exception as error:

@@ -192,9 +192,11 @@ class ScenarioPicker:
         about = inner._replace(y=inner.y + 50.0, h=90.0)
         draw_text(ui, about, summary, size_within(ui, summary, about.w, 4, 17), c.text)
         foot = inner._replace(y=inner.bottom - 50.0, h=50.0)
-        needed = min(90.0, text_height(ui, credit, inner.w, 14))
+        warnings = self.worlds.warnings.get(self.world, "")
+        note = "\n".join(filter(None, (warnings, credit)))
+        needed = min(90.0, text_height(ui, note, inner.w, 14))
         source = foot._replace(y=foot.y - 10.0 - needed, h=needed)
-        draw_text(ui, source, credit, 14, c.second)
+        draw_text(ui, source, note, 14, c.gold if warnings else c.second)
         dates, states = inner._replace(y=about.bottom + 40.0, h=source.y - about.bottom - 48.0).columns(2, GAP)
         for box, heading in ((dates, translate("Where do you start?")), (states, translate("Choose your country"))):
             ui.text(box.x, box.y - 30.0, heading, 17, c.gold, "bold")
@@ -292,6 +294,6 @@ class ScenarioPicker:
         """Open the briefing of the chosen game."""
         states, seed = tuple(scenario.states), int(self.seed) if self.seed else secrets.randbelow(10**9)
         governors = seats_for(states, self.people, self.difficulty, states).governors
-        make = partial(Game.start, self.world, seed, governors, CRISES_MODES[self.crises], self.uncertain, length=self.length)
+        setup = partial(Setup, self.world, seed, governors, CRISES_MODES[self.crises], self.uncertain, length=self.length)
         start, *others = (start_in(scenario, self.chosen, state, self.length) for state in self.people)
-        self.app.push(Briefing(self.app, start, lambda: make(bookmark=start.bookmark, known=cards_seen()), others))
+        self.app.push(Briefing(self.app, start, lambda: Game.of(setup(bookmark=start.bookmark, known=(*cards_seen(),))), others))

@@ -1,6 +1,7 @@
 """The tutorial's game. It teaches through its own questions, in the council scene."""
 
 from sim.game.core.players import PERSON
+from sim.game.core.setup import Setup
 from sim.game.session import Game
 from sim.gui.screens.flow.featured_starts import TUTORIAL, tutorial_start
 
@@ -11,7 +12,7 @@ SEED = 7
 
 def begin() -> Game:
     """Start the tutorial game."""
-    return Game.start(TUTORIAL, SEED, {STATE: PERSON}, bookmark=tutorial_start().bookmark)
+    return Game.of(Setup(TUTORIAL, SEED, {STATE: PERSON}, bookmark=tutorial_start().bookmark))
 
 
 class Tutorial:

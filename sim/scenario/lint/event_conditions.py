@@ -5,11 +5,11 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from sim.authoring.checks.context import LintContext, conditions_of
 from sim.rules.script import opcodes
 from sim.scenario.bytecode.bounds import NO, YES, Bounds
 from sim.scenario.bytecode.expression_parser import parsed
 from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.lint.context import LintContext, conditions_of
 from sim.scenario.models.encoder import Instruction
 
 SHOWN = 3

@@ -2,17 +2,18 @@
 
 from functools import partial
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
-from sim.authoring.checks.passes.goals import known_between
-from sim.authoring.checks.reachability import Reachability
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.satisfiability import is_possible, negated
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
+from sim.scenario.lint.reachability import Reachability, known_between
 from sim.scenario.models.encoder import Instruction, Lookup
 
 
 def endings_that_never_hold(view: LintContext) -> None:
     """Report endings whose condition cannot hold on the last day, or holds only when an earlier ending's does."""
+    if not view.examines("endings"):
+        return
     scenario = view.scenario
     known = partial(known_between, view, Reachability.of(view), scenario.span.last, scenario.span.last)
     earlier: dict[str, list[Instruction]] = {}

@@ -1,26 +1,24 @@
-"""The input of the `article4 check` passes: the validated scenario, its source data and its compiled conditions.
+"""The input of the passes: the validated scenario, its source data and its compiled conditions.
 
 Reads and writes of flags are found in the source data, where a condition is always a string and an effect always a mapping. New
 language features (options, measures, hooks) are therefore covered automatically.
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
-from sim.authoring.checks.finding import LIKELY, Finding
 from sim.scenario.archive_paths import find_archive
 from sim.scenario.bytecode.expressions import compile_condition
-from sim.scenario.load import ExaminedScenario, LoadedScenario
-from sim.scenario.merging.extends import folders_of
+from sim.scenario.lint.finding import LIKELY, Finding
+from sim.scenario.merging.extends import Layer
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.triggers import RateEntry
-from sim.scenario.reader.catalogues import Catalogue
 from sim.scenario.reader.discovery import MAIN_FILE, scenario_folder
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -101,30 +99,37 @@ class LintContext:
     """Cached analyses shared between passes (`Reachability.of`)."""
     overrides: tuple[str, ...] = field(default=(), kw_only=True)
     """The `--set` values that the scenario was loaded with."""
-    catalogues: tuple[Catalogue, ...] = field(default=(), kw_only=True)
-    """The scenario's own catalogues, without those of its parents."""
+    layers: tuple[Layer, ...] = field(default=(), kw_only=True)
+    """The files of the `extends` chain, base first."""
     own: MergedSource | None = field(default=None, kw_only=True)
     """What the scenario itself writes."""
-    folders: tuple[Path, ...] = field(default=(), kw_only=True)
-    """The folders of the scenario and its parents."""
-    loaded: LoadedScenario | None = field(default=None, kw_only=True)
-    """Set if the scenario has no errors."""
+    is_valid: bool = field(default=False, kw_only=True)
+    """Whether the scenario can be built."""
+    load_unchanged: Callable[[], Scenario] | None = field(default=None, kw_only=True)
+    """Loads the scenario whose history is the record, if there is one."""
+    is_examined: Callable[[str], bool] | None = field(default=None, kw_only=True)
+    """Selects the files whose entries are examined, where findings about the others would be thrown away."""
     _rows: dict[str, tuple[Instruction, ...]] = field(default_factory=dict)
 
-    @classmethod
-    def of(cls, examined: ExaminedScenario) -> "LintContext | None":
-        """Return the view of a scenario with a valid structure, or None."""
-        if examined.scenario is None or examined.written is None:
+    @cached_property
+    def examined(self) -> set[KeyPath] | None:
+        """The sections, and the entries with their sections, to which the examined files write. None stands for all."""
+        if (is_examined := self.is_examined) is None:
             return None
-        top = examined.layers[-1]
-        return cls(
-            examined.scenario,
-            examined.written,
-            catalogues=top.catalogues,
-            own=top.written,
-            folders=folders_of(examined.layers),
-            loaded=examined.loaded,
-        )
+        written = self.written
+        entries = [(section, name) for section, part in written.data.items() if isinstance(part, dict) for name in part]
+        paths = {*written.origins, *entries, *((section,) for section in written.data)}
+        chosen = {id(document) for document in written.documents() if any(map(is_examined, document.file_names()))}
+        return {path[:depth] for path in paths if id(written.origin(path)[0]) in chosen for depth in (1, 2)}
+
+    def examines(self, *path: str) -> bool:
+        """Return whether a section, or an entry of it, is examined."""
+        return self.examined is None or path in self.examined
+
+    @cached_property
+    def events(self) -> dict[str, EventEntry]:
+        """The examined events. Any other counts as one that may happen."""
+        return {name: event for name, event in self.scenario.events.items() if self.examines("events", name)}
 
     @property
     def named(self) -> str:
@@ -153,7 +158,7 @@ class LintContext:
         """The compiled rows of every valid condition, by event and key."""
         lookup = Lookup(self.scenario, self.names)
         found = {}
-        for name, event in self.scenario.events.items():
+        for name, event in self.events.items():
             for key, text in conditions_of(event):
                 before = len(lookup.missteps)
                 if text is not None:
@@ -174,9 +179,16 @@ class LintContext:
         return _mappings_in((), self.written.data, [])
 
     @cached_property
-    def of_events(self) -> Mappings:
+    def of_all_events(self) -> Mappings:
         """Every mapping within the events."""
         return _mappings_in(("events",), self.written.data.get("events", []), [])
+
+    @cached_property
+    def of_events(self) -> Mappings:
+        """Every mapping within the examined events."""
+        if self.examined is None:
+            return self.of_all_events
+        return _mappings_in(("events",), {name: self.written.value(("events", name)) for name in self.events}, [])
 
     @cached_property
     def gathered(self) -> Gathered:

@@ -1,4 +1,4 @@
-"""The catalogue of diagnostic codes, with the layer, meaning and remedy of each. The guide's table is generated from it."""
+"""The catalogue of diagnostic codes, by class. `sim.scenario.treatment` applies the classes, and the guide's tables list them."""
 
 from typing import NamedTuple
 
@@ -15,7 +15,7 @@ class CodeInfo(NamedTuple):
     remedy: str
 
 
-ENTRIES: tuple[CodeInfo, ...] = (
+REFUSED = (
     CodeInfo(
         "missing-file",
         "syntax",
@@ -25,24 +25,16 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("bad-attachment", "syntax", "a file of borders or a picture has the wrong place or type", "copy it into the folder"),
     CodeInfo("bad-picture", "syntax", "a picture is damaged, or exceeds 4 MB or 25 megapixels", "save it again, smaller"),
     CodeInfo("bad-border", "syntax", "a border is not a valid GeoJSON polygon on land", "correct the feature that is named"),
-    CodeInfo("foreign-column", "syntax", "a feature's `owner` or `within` is no id, and is ignored", "correct or rename it"),
-    CodeInfo("past-dropped", "meaning", "a later `span` drops the inherited events before it", "write `start: DAY` instead"),
     CodeInfo(
-        "past-rerun",
+        "past-dropped",
         "meaning",
-        "a what-if about the time after the record has no `start`, so every run simulates the recorded years again",
-        "write the day after the record as `start`, or an early `start` to keep the rerun",
-    ),
-    CodeInfo(
-        "change-undone",
-        "meaning",
-        "the scenario that is extended undoes a change of a membership, a clause, a base or a piece of land",
-        "remove or override the inherited event, or repeat the change after it",
+        "a later `span.from` drops inherited events, and cannot be read as `start`",
+        "write `start: DAY` alone",
     ),
     CodeInfo(
         "change-overridden",
         "meaning",
-        "an inherited rule overrides `votes.default`, an amendment `--set voting`, or an inherited event the date of a base",
+        "an inherited rule overrides `votes.default`, or an inherited event the date of a base",
         "write the rule for that matter too, or change the event",
     ),
     CodeInfo("overlapping-borders", "meaning", "two regions of `map.borders` take the same land", "redraw one of them"),
@@ -120,8 +112,6 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("removed-and-used", "meaning", "an entry that cannot be left out references a removed one", "remove that too"),
     CodeInfo("nothing-inherited", "syntax", "`remove` or `replace` without a parent", "add `extends`"),
     CodeInfo("unknown-format", "schema", "the file is written for another version", "convert it with `article4 upgrade`"),
-    CodeInfo("renamed-key", "schema", "a file of format 4 has a key of an older format", "run `article4 upgrade`"),
-    CodeInfo("alias-expanded", "schema", "`upgrade` had to write out a shared value", "change each copy from now on"),
     CodeInfo("cut-text", "schema", "an unquoted text ends early, because ` #1` begins a comment", "put the text in quotes"),
     CodeInfo("dotted-thousands", "schema", "a count or an amount such as `40.000` is read as 40", "write `40000`"),
     CodeInfo("unknown-key", "schema", "there is no such key here", "the reference lists the keys of every mapping"),
@@ -153,67 +143,28 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a card's location is not a capital or town of the scenario",
         "name a capital, or declare the town under `towns` of its state",
     ),
-    CodeInfo(
-        "effect-on-a-card",
-        "meaning",
-        "a generic card has an effect that needs an event",
-        "move the card into a scenario",
-    ),
+    CodeInfo("effect-on-a-card", "meaning", "a generic card has an effect that needs an event", "move the card into a scenario"),
     CodeInfo(
         "later-in-option",
         "meaning",
         "an option of a choice has an effect that expires",
         "write an event with `on: option_chosen`",
     ),
-    CodeInfo(
-        "two-choices",
-        "meaning",
-        "an event offers two choices",
-        "write a second event `after` it",
-    ),
-    CodeInfo(
-        "bad-date",
-        "meaning",
-        "a date in an expression is not a valid date",
-        "write it as '2010-06-11'",
-    ),
+    CodeInfo("two-choices", "meaning", "an event offers two choices", "write a second event `after` it"),
+    CodeInfo("bad-date", "meaning", "a date in an expression is not a valid date", "write it as '2010-06-11'"),
     CodeInfo(
         "unknown-land",
         "meaning",
-        "the map has no piece of this id, so it cannot be drawn",
+        "the map has no piece or country of this id",
         "name one of the pieces of the map (they are listed above); it may have a `name` of its own",
     ),
     CodeInfo(
-        "no-map",
+        "own-land",
         "meaning",
-        "the map file is missing or damaged, so `check` cannot verify territory and `play` cannot draw it",
-        "reinstall Article 4",
+        "`holds` or `owns` asks about a state's own land, although they test only what changes hands in the run",
+        "write `not holds(OTHER, PIECE)` to test that it is not lost",
     ),
-    CodeInfo(
-        "no-land",
-        "meaning",
-        "a state in a playable scenario has no territory on the map",
-        "give it pieces of the map under `map.shown_as`",
-    ),
-    CodeInfo(
-        "land-never-got",
-        "meaning",
-        "a condition asks whether a state holds or owns a piece that no event gives it",
-        "`holds` and `owns` test only changes made by events of the run: use `not holds(OTHER, PIECE)` to test "
-        "that it is not lost",
-    ),
-    CodeInfo(
-        "borrowed-land",
-        "meaning",
-        "the id of a state is the code of another country, whose land it gets on the map",
-        "use another id, or give it pieces of its own under `map.shown_as`",
-    ),
-    CodeInfo(
-        "unknown-piece",
-        "meaning",
-        "there is no such piece of the map",
-        "declare it under `map.pieces`",
-    ),
+    CodeInfo("unknown-piece", "meaning", "there is no such piece of the map", "declare it under `map.pieces`"),
     CodeInfo(
         "unknown-actor",
         "meaning",
@@ -226,18 +177,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "`behind` or a card refers to a place that no matching crisis has",
         "name a place of the crisis",
     ),
-    CodeInfo(
-        "unknown-unit",
-        "meaning",
-        "there is no such unit",
-        "declare it under `units`",
-    ),
-    CodeInfo(
-        "unknown-measure",
-        "meaning",
-        "there is no such measure",
-        "declare it under `measures`",
-    ),
+    CodeInfo("unknown-unit", "meaning", "there is no such unit", "declare it under `units`"),
+    CodeInfo("unknown-measure", "meaning", "there is no such measure", "declare it under `measures`"),
     CodeInfo("unknown-base", "meaning", "there is no such base", "declare it under `bases`"),
     CodeInfo("unknown-route", "meaning", "there is no such route", "declare it under `routes`"),
     CodeInfo("unknown-stock", "meaning", "there is no such stock", "declare it under `stocks`"),
@@ -249,12 +190,9 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("no-route", "meaning", "no route links the ends of a supply line", "declare one under `routes`"),
     CodeInfo("no-lift", "meaning", "a route or supply line belongs to a state without lift", "give the state `lift`"),
     CodeInfo("two-budgets", "meaning", "a state holds more than one budget", "combine them"),
-    CodeInfo("pays-itself", "meaning", "the holder of a budget contributes to it", "write the amount as `revenue`"),
     CodeInfo("no-territory", "meaning", "a government without territory has a border, town, dispute or land", "remove it"),
     CodeInfo("unknown-flag", "meaning", "there is no such flag", "declare it under `flags` with its first value"),
     CodeInfo("unknown-variable", "meaning", "there is no such variable", "declare it under `variables` with its first value"),
-    CodeInfo("retired-entry", "meaning", "the extended scenario no longer has this entry", "adapt or remove its uses"),
-    CodeInfo("retired-parameter", "meaning", "an earlier release had this parameter; it has no effect now", "remove it"),
     CodeInfo("unknown-parameter", "meaning", "there is no such parameter", "`article4 show rules --numbers` lists them"),
     CodeInfo("unknown-function", "meaning", "conditions have no such function", "the reference lists the functions"),
     CodeInfo("unknown-word", "meaning", "a condition uses an undefined name", "a function needs its brackets"),
@@ -310,26 +248,26 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("undeclared-successor", "meaning", "a successor of a split exists from the first day", "give it `appears`"),
     CodeInfo("endless-chain", "meaning", "events follow each other in a cycle", "give one of them a date or a condition"),
     CodeInfo("focus-no-alliance", "meaning", "the organisation in focus is no alliance or union", "name one under `focus`"),
-    CodeInfo(
-        "neutral-member",
-        "meaning",
-        "a neutral state in an alliance, or asked to join one",
-        "set `neutral: false`, or remove the membership",
-    ),
     CodeInfo("calendar", "meaning", "a calendar's dates, crisis or parties do not fit together", "the message says what would"),
     CodeInfo("no-aggressor", "meaning", "an attack without an attacker", "name the `aggressor`"),
     CodeInfo(
         "no-arbiter", "meaning", "a mandate is needed, but no organisation can grant one", "add an organisation of kind `arbiter`"
     ),
-    CodeInfo("bad-conditioned", "meaning", "a conditioned event without a date or a risk", "give it `at` and `risk`"),
-    CodeInfo("no-reference", "meaning", "living history lacks the chances of the unchanged scenario", "write `reference: own`"),
-    CodeInfo("stale-reference", "meaning", "the scenario has changed since its reference was written", "write `reference: own`"),
+    CodeInfo(
+        "bad-conditioned",
+        "meaning",
+        "a conditioned event lacks a date, a risk or a measured chance, so it would happen regardless",
+        "give it `at` and `risk`, or write `occurs: fixed`",
+    ),
+    CodeInfo(
+        "bad-reference",
+        "meaning",
+        "the reference of living history cannot be measured",
+        "see the message; `reference: none` runs without one",
+    ),
     CodeInfo("no-decider", "meaning", "`occurs: decided` without a decider", "name the state under `decider`"),
-    CodeInfo("no-disputes", "meaning", "a hazard by dispute, and there are no disputes", "declare disputes"),
-    CodeInfo("no-ladder", "meaning", "an alliance that can do nothing", "list its measures under `ladder`"),
     CodeInfo("no-case", "meaning", "a force that no case allows", "name it under `in_case_of`, and on the `ladder`"),
     CodeInfo("no-term", "meaning", "a renewal without a term", "give `term` its `years`"),
-    CodeInfo("no-units", "meaning", "a force without units", "assign units, or remove the instrument"),
     CodeInfo("no-weights", "meaning", "a weighted vote in which all weights are 0", "give weights"),
     CodeInfo("number-collision", "meaning", "two ids would share random numbers", "rename one"),
     CodeInfo("office-of-outsider", "meaning", "an office held by a state that is not a member", "name a member"),
@@ -339,43 +277,133 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "ambiguous-name", "meaning", "a name of a state, a scenario or a rule has two meanings", "write the one that is meant"
     ),
     CodeInfo("before-start", "meaning", "an event or bookmark is dated before `start`", "move it or `start`"),
-    CodeInfo("repeated-neighbour", "meaning", "a neighbour is listed twice", "keep one"),
     CodeInfo("rule-and-majority", "meaning", "a majority that does not fit the rule of the vote", "the message says why"),
     CodeInfo("rule-and-presence", "meaning", "a quorum or abstention that does not fit the rule", "remove it"),
     CodeInfo("self-aggression", "meaning", "a state attacks itself", "name another side"),
     CodeInfo("self-dispute", "meaning", "a state in dispute with itself", "name another side"),
     CodeInfo("self-neighbour", "meaning", "a state borders on itself", "remove it"),
-    CodeInfo("stray-key", "meaning", "a key that has no effect where it stands", "remove it, or add what it depends on"),
+    CodeInfo(
+        "conflicting-key",
+        "meaning",
+        "a key contradicts another of its entry, such as `cooldown` for an event that happens once",
+        "remove it, or add what it depends on",
+    ),
     CodeInfo(
         "two-alliances",
         "meaning",
         "a member of two alliances of which one excludes the other",
         "end one membership or relax `other_alliances`",
     ),
-    CodeInfo("unit-of-outsider", "meaning", "a unit belongs to a non-member", "make the state a member, or give the unit a date"),
     CodeInfo("capacity", "meaning", "pools are too small", "increase the numbers under `capacity`"),
     CodeInfo(
-        "not-playable",
+        "wrong-unit",
         "meaning",
-        "objectives or a verdict for a state that is not playable",
-        "set playable: true, or remove them",
+        "a GDP in billions or a population in millions, where plain USD and persons are needed; or a budget in plain USD",
+        "write the number as shown in the message",
     ),
-    CodeInfo("bad-catalogue", "syntax", "a catalogue is misnamed, or it or an entry cannot be read", "correct the named line"),
-    CodeInfo("bad-translation", "meaning", "a translation has other placeholders than its English, or is too long", "correct it"),
-    CodeInfo("fuzzy-translation", "meaning", "a catalogue's entry is marked for review", "review it, and remove the mark"),
-    CodeInfo("flag-never-set", "meaning", "a flag is read and no event ever sets it", "set it somewhere, or drop the condition"),
     CodeInfo(
-        "flag-never-read", "meaning", "a flag or variable is set and nothing ever reads it", "read it in a condition, or drop it"
+        "absurd-strength",
+        "meaning",
+        "a unit or base has more troops than its owner's army, or an army or a side of a crisis more than its population",
+        "write the number of persons",
     ),
-    CodeInfo("flag-unused", "meaning", "a flag or variable that is neither set nor read", "remove it"),
+    CodeInfo(
+        "swapped-coordinates",
+        "meaning",
+        "the latitude and longitude of a capital, town, base, place or outline are swapped",
+        "swap them",
+    ),
+    CodeInfo(
+        "misplaced",
+        "meaning",
+        "a town, base or place lies far outside its state or far off its front, or an axis begins far from its border",
+        "correct its `at`, the order of `via`, or `km`",
+    ),
+    CodeInfo("unused-town", "meaning", "an entry of `front_towns` has an id that is also under `towns`", "move it to `towns`"),
+    CodeInfo("circular-places", "meaning", "places lie behind each other in a circle", "remove `behind` from the first of them"),
+    CodeInfo("unusable-approach", "meaning", "no front can use a side, axis or town in `approaches`", "correct or remove it"),
+    CodeInfo("no-crisis", "meaning", "a crisis is referenced by an event that opens none", "name the event that does"),
+    CodeInfo("no-choice", "meaning", "a choice is referenced by an event that offers none", "name the event that does"),
+    CodeInfo("not-included", "meaning", "a file of the folder that `include` does not list", "list it, or move it elsewhere"),
+)
+"""The run would not be what was written, so there is none."""
+ANSWERED = (
+    CodeInfo("foreign-column", "syntax", "a feature's `owner` or `within` is no id, and is ignored", "correct or rename it"),
+    CodeInfo(
+        "past-rerun",
+        "meaning",
+        "a what-if about the time after the record has no `start`, so every run simulates the recorded years again",
+        "write the day after the record as `start`, or an early `start` to keep the rerun",
+    ),
+    CodeInfo(
+        "change-undone",
+        "meaning",
+        "the scenario that is extended undoes a change of a membership, a clause, a base or a piece of land",
+        "remove or override the inherited event, or repeat the change after it",
+    ),
+    CodeInfo(
+        "rule-amended",
+        "meaning",
+        "an event amends the voting rule that `--set voting` or `--ballot` gives",
+        "remove the amendment if the rule is to hold throughout",
+    ),
+    CodeInfo(
+        "repeated-outline",
+        "meaning",
+        "a published map has several outlines of the same land, and all are used",
+        "export the borders of one date",
+    ),
+    CodeInfo(
+        "unread-key", "schema", "a row of a historical record has a key that is not read", "begin the key of a note with `x-`"
+    ),
+    CodeInfo(
+        "state-left-out",
+        "meaning",
+        "a historical record names a state that the scenario lacks",
+        "declare the state, or leave it out",
+    ),
+    CodeInfo(
+        "land-never-got",
+        "meaning",
+        "a condition asks whether a state holds or owns a piece that no event gives it",
+        "give the piece to that state in an event, or ask about another state",
+    ),
+    CodeInfo("pays-itself", "meaning", "the holder of a budget contributes to it", "write the amount as `revenue`"),
+    CodeInfo("retired-entry", "meaning", "the extended scenario no longer has this entry", "adapt or remove its uses"),
+    CodeInfo(
+        "retired-parameter",
+        "meaning",
+        "an earlier release had this parameter, which has no effect now; `--set` and Python refuse it",
+        "remove it",
+    ),
+    CodeInfo(
+        "neutral-member",
+        "meaning",
+        "a neutral state in an alliance, or asked to join one",
+        "set `neutral: false`, or remove the membership",
+    ),
+    CodeInfo("no-reference", "meaning", "living history lacks the chances of the unchanged scenario", "write `reference: own`"),
+    CodeInfo("no-disputes", "meaning", "a hazard by dispute, and there are no disputes", "declare disputes"),
+    CodeInfo("no-ladder", "meaning", "an alliance that can do nothing", "list its measures under `ladder`"),
+    CodeInfo("no-units", "meaning", "a force without units", "assign units, or remove the instrument"),
+    CodeInfo(
+        "veto-of-outsider",
+        "meaning",
+        "a veto belongs to a state that is not a member on the first day",
+        "name a member, unless it joins later",
+    ),
+    CodeInfo(
+        "beyond-span",
+        "meaning",
+        "a state, an organisation, a base, a unit or a hazard exists only outside the span",
+        "move its dates or widen the span",
+    ),
+    CodeInfo("stray-key", "meaning", "a key that has no effect where it stands", "remove it, or add what it depends on"),
+    CodeInfo("unit-of-outsider", "meaning", "a unit belongs to a non-member", "make the state a member, or give the unit a date"),
     CodeInfo("event-cannot-fire", "meaning", "the event can never be triggered", "the message names the clause that cannot hold"),
-    CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
-    CodeInfo("goal-after-game", "meaning", "a goal falls due after its game has ended", "move its date, or lengthen the game"),
     CodeInfo("ending-never-holds", "meaning", "no run can have this ending", "change its condition, or move it up"),
-    CodeInfo("ask-never-arises", "meaning", "the `if` of an ask or an occasion can never hold in time", "change it, or the day"),
     CodeInfo("end-without-consequence", "meaning", "no event brings what a scripted end implies", "add `occupy`"),
     CodeInfo("measure-never-taken", "meaning", "a measure's `if` can never hold", "change that condition, or the date"),
-    CodeInfo("condition-always-true", "meaning", "a condition is always true", "remove or fix it"),
     CodeInfo(
         "effect-ruled-out",
         "meaning",
@@ -385,8 +413,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "crisis-cannot-begin",
         "meaning",
-        "the attacker has no army, has a doctrine that keeps its troops at home, or is an armed group that does "
-        "not exist on that day",
+        "the attacker has no army, has a doctrine that keeps its troops at home, or is an armed group that does not "
+        "exist on that day",
         "name another attacker or another day, or change `active_military`, `troops_at_home`, or the dates of the group",
     ),
     CodeInfo(
@@ -401,6 +429,66 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "an attack has more men than its state has, or can bring to a country that it does not border, so fewer arrive",
         "lower `men`, raise the attacker's `active_military`, or add the border to `neighbours`",
     ),
+    CodeInfo(
+        "change-unread",
+        "meaning",
+        "an effect changes a quantity that no rule and no condition reads here",
+        "the message names one that is read",
+    ),
+    CodeInfo("clause-without-use", "meaning", "a clause of the charter that nothing can use", "remove it, or add what it needs"),
+    CodeInfo("never-a-member", "meaning", "an event treats a state as a member before it has joined", "make it a member first"),
+    CodeInfo("no-seat-to-leave", "meaning", "an event ends a membership that the state does not have", "check the dates"),
+)
+"""The scenario runs as it is written, but not as its author may expect, so the answer says so."""
+ADVISED = (
+    CodeInfo("repaired-border", "syntax", "an outline crosses itself, and was repaired", "correct it, if the map looks wrong"),
+    CodeInfo("renamed-key", "schema", "a file of format 4 has a key of an older format", "run `article4 upgrade`"),
+    CodeInfo("alias-expanded", "schema", "`upgrade` had to write out a shared value", "change each copy from now on"),
+    CodeInfo(
+        "undrawn-piece",
+        "meaning",
+        "the map has no piece of this id, so events can transfer it but it is not drawn",
+        "name a piece of the map, or draw it under `map.borders`",
+    ),
+    CodeInfo(
+        "no-map",
+        "meaning",
+        "the map file is missing or damaged, so `check` cannot verify territory and `play` cannot draw it",
+        "reinstall Article 4",
+    ),
+    CodeInfo(
+        "no-land",
+        "meaning",
+        "a state in a playable scenario has no territory on the map",
+        "give it pieces of the map under `map.shown_as`",
+    ),
+    CodeInfo(
+        "borrowed-land",
+        "meaning",
+        "the id of a state is the code of another country, whose land it gets on the map",
+        "use another id, or give it pieces of its own under `map.shown_as`",
+    ),
+    CodeInfo("stale-reference", "meaning", "the scenario has changed since its reference was written", "write `reference: own`"),
+    CodeInfo("repeated-neighbour", "meaning", "a neighbour is listed twice", "keep one"),
+    CodeInfo("small-pool", "meaning", "a pool is too small for one vote of the council", "increase it under `capacity`"),
+    CodeInfo(
+        "not-playable",
+        "meaning",
+        "objectives or a verdict for a state that is not playable",
+        "set playable: true, or remove them",
+    ),
+    CodeInfo("bad-catalogue", "syntax", "a catalogue is misnamed, or it or an entry cannot be read", "correct the named line"),
+    CodeInfo("bad-translation", "meaning", "a translation has other placeholders than its English, or is too long", "correct it"),
+    CodeInfo("fuzzy-translation", "meaning", "a catalogue's entry is marked for review", "review it, and remove the mark"),
+    CodeInfo("flag-never-set", "meaning", "a flag is read and no event ever sets it", "set it somewhere, or drop the condition"),
+    CodeInfo(
+        "flag-never-read", "meaning", "a flag or variable is set and nothing ever reads it", "read it in a condition, or drop it"
+    ),
+    CodeInfo("flag-unused", "meaning", "a flag or variable that is neither set nor read", "remove it"),
+    CodeInfo("goal-never-holds", "meaning", "a goal can never be won", "change its condition or its date"),
+    CodeInfo("goal-after-game", "meaning", "a goal falls due after its game has ended", "move its date, or lengthen the game"),
+    CodeInfo("ask-never-arises", "meaning", "the `if` of an ask or an occasion can never hold in time", "change it, or the day"),
+    CodeInfo("condition-always-true", "meaning", "a condition is always true", "remove or fix it"),
     CodeInfo(
         "presumed-outcome",
         "meaning",
@@ -429,8 +517,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo(
         "unguarded-leader",
         "meaning",
-        "in living history, an event, a choice or a card names a leader, and nothing asks whether that leader is in office; "
-        "a what-if may name the ruler whom it replaces or keeps",
+        "in living history, an event, a choice or a card names a leader, and nothing asks whether that leader is in "
+        "office; a what-if may name the ruler whom it replaces or keeps",
         "add `presumes: recorded_leader(STATE)` and a `plain_title`, or put that condition into `if`",
     ),
     CodeInfo(
@@ -451,35 +539,8 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "a democracy's named leader has no scripted successor, so the record keeps that leader beyond the term limit",
         "script the successor, or set `successors: generated` in the `government`",
     ),
-    CodeInfo(
-        "wrong-unit",
-        "meaning",
-        "a GDP in billions or a population in millions, where plain USD and persons are needed; or a budget in plain USD",
-        "write the number as shown in the message",
-    ),
-    CodeInfo(
-        "absurd-strength",
-        "meaning",
-        "a unit or base has more troops than its owner's army, or an army or a side of a crisis more than its population",
-        "write the number of persons",
-    ),
-    CodeInfo(
-        "swapped-coordinates",
-        "meaning",
-        "the latitude and longitude of a capital, town, base, place or outline are swapped",
-        "swap them",
-    ),
-    CodeInfo(
-        "misplaced",
-        "meaning",
-        "a town, base or place lies far outside its state or far off its front, or an axis begins far from its border",
-        "correct its `at`, the order of `via`, or `km`",
-    ),
-    CodeInfo("unused-town", "meaning", "an entry of `front_towns` has an id that is also under `towns`", "move it to `towns`"),
     CodeInfo("land-of-two", "meaning", "a map piece is assigned to two states", "assign it to only one"),
     CodeInfo("unknown-place-name", "meaning", "dated names of a place that the scenario lacks", "use the place's English name"),
-    CodeInfo("circular-places", "meaning", "places lie behind each other in a circle", "remove `behind` from the first of them"),
-    CodeInfo("unusable-approach", "meaning", "no front can use a side, axis or town in `approaches`", "correct or remove it"),
     CodeInfo("shift-of-nothing", "meaning", "an effect that changes nothing", "give it an amount, or remove it"),
     CodeInfo(
         "amends-nothing",
@@ -489,9 +550,6 @@ ENTRIES: tuple[CodeInfo, ...] = (
     ),
     CodeInfo("default-given", "meaning", "a parameter is set to the value it already has", "remove it"),
     CodeInfo("rate-of-nothing", "meaning", "a hazard that never occurs", "give it a rate"),
-    CodeInfo("clause-without-use", "meaning", "a clause of the charter that nothing can use", "remove it, or add what it needs"),
-    CodeInfo("never-a-member", "meaning", "an event treats a state as a member before it has joined", "make it a member first"),
-    CodeInfo("no-seat-to-leave", "meaning", "an event ends a membership that the state does not have", "check the dates"),
     CodeInfo(
         "card-never-dealt",
         "meaning",
@@ -511,9 +569,6 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "shift `office`, `independence` or an ally's `stance`",
     ),
     CodeInfo("card-part-unused", "meaning", "an answer or wording of a card waits for an impossible answer", "correct its `if`"),
-    CodeInfo("no-crisis", "meaning", "a crisis is referenced by an event that opens none", "name the event that does"),
-    CodeInfo("no-choice", "meaning", "a choice is referenced by an event that offers none", "name the event that does"),
-    CodeInfo("not-included", "meaning", "a file of the folder that `include` does not list", "list it, or move it elsewhere"),
     CodeInfo("empty-text", "meaning", "a player-facing text is empty, so its button or name would be blank", "write it"),
     CodeInfo("unknown-placeholder", "meaning", "a text has a `{name}` that nothing fills in", "write the words out"),
     CodeInfo("same-answer", "meaning", "two options of a choice have the same title", "give each a distinct title"),
@@ -526,10 +581,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("ignore-without-reason", "meaning", "an ignore comment gives no reason", "write the reason after the bracket"),
     CodeInfo("unused-ignore", "meaning", "an ignore comment no longer matches a warning", "remove the comment"),
     CodeInfo(
-        "pass-failed",
-        "meaning",
-        "a check crashed; this is a bug in Article 4",
-        "please report it; the other checks still ran",
+        "pass-failed", "meaning", "a check crashed; this is a bug in Article 4", "please report it; the other checks still ran"
     ),
     CodeInfo(
         "never-fires",
@@ -563,8 +615,12 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("goal-never-won", "dynamic", "no player won the goal", "make it easier, or add an answer that leads to it"),
     CodeInfo("run-failed", "dynamic", "a run failed with an error", "increase the pool size under `capacity`, or report it"),
 )
-"""All diagnostic codes, by layer."""
+"""No answer is wrong for them, so only `article4 check` reports them."""
+REFUSE, ANSWER, ADVISE = "refuse", "answer", "advise"
+CLASSES = {REFUSE: REFUSED, ANSWER: ANSWERED, ADVISE: ADVISED}
+ENTRIES = (*REFUSED, *ANSWERED, *ADVISED)
 KEYS = {entry.key: entry for entry in ENTRIES}
+CLASS_OF = {entry.key: name for name, entries in CLASSES.items() for entry in entries}
 
 
 def layer_of(key: str) -> str:

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Iterator
+from datetime import date
 from typing import Any
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, POSSIBLE
 from sim.scenario.errors import did_you_mean, nearest, quote
 from sim.scenario.geography.map_regions import Lands, lands
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, POSSIBLE
+from sim.scenario.models.common import first_day_of
 from sim.scenario.models.effects import EffectBody, bodies
 from sim.scenario.models.effects.states import Dissolve, Merge, Split
 from sim.scenario.reader.document import KeyPath
@@ -19,9 +21,10 @@ SHOWN = 6
 def lands_of_the_map(view: LintContext) -> None:
     """Report references to pieces that the map does not have.
 
-    A custom piece (an islet missing from the map) gets only a warning: it can be held, ceded and tested in a run, but not drawn.
-    An unknown piece that is used only for drawing is an error.
+    A custom piece (an islet missing from the map) gets only advice: it can be held, ceded and tested in a run, but not drawn.
     """
+    if not view.examines("map"):
+        return
     held = lands()
     if held is None:
         message = "the map of this installation cannot be read, so territory is not checked"
@@ -31,10 +34,7 @@ def lands_of_the_map(view: LintContext) -> None:
     known = held.known()
     for path, name in _drawn(view):
         if name not in known:
-            view.tell(
-                "unknown-land", path, f"the map has no piece {quote(name)}", _meant(name, held), confidence=CERTAIN,
-                severity="error",
-            )  # fmt: skip
+            view.tell("unknown-land", path, f"the map has no piece {quote(name)}", _meant(name, held), confidence=CERTAIN)
     owners = {*known, *view.scenario.states, *view.scenario.map.lands}
     for name in view.scenario.map.pieces:
         for path in (("map", "pieces", name, key) for key in ("owner", "control")):  # loading checks those with dates
@@ -43,7 +43,7 @@ def lands_of_the_map(view: LintContext) -> None:
                 view.tell("unknown-land", path, f"there is no state or country {quote(owner)}", hint, confidence=CERTAIN)
         if name not in known and name not in view.scenario.states:
             message = "the map has no such piece: events can transfer it, but it is not shown in `play` and `shot`"
-            view.tell("unknown-land", ("map", "pieces", name), message, _meant(name, held), confidence=CERTAIN, at_key=True)
+            view.tell("undrawn-piece", ("map", "pieces", name), message, _meant(name, held), confidence=CERTAIN, at_key=True)
 
 
 def _drawn(view: LintContext) -> Iterator[tuple[KeyPath, str]]:
@@ -98,15 +98,28 @@ def land_that_nobody_gets(view: LintContext) -> None:
             known = state in view.scenario.states and piece in view.scenario.map.pieces
             if (function == "holds" and (state, piece) in _fought_over(view)) or _may_inherit(view, state):
                 continue
-            if function == "holds" and state == piece and any(body.get("in") == piece for _, body in view.of_events):
+            if function == "holds" and state == piece and any(body.get("in") == piece for _, body in view.of_all_events):
                 continue  # a war may liberate it
             if known and not any(
-                place[-1] == effect and (body.get("piece"), body.get(to)) == (piece, state) for place, body in view.of_events
+                place[-1] == effect and (body.get("piece"), body.get(to)) == (piece, state) for place, body in view.of_all_events
             ):
                 message = f"no event has the effect `{effect}` of {piece} {to} {state}"
                 hint = "on the first day no state holds or owns it in this sense: test `not holds` for the state that may take it"
-                where = (text, asked.start(1))
-                view.tell("land-never-got", path, f"{message}, so this is never true", hint, confidence=CERTAIN, inside=where)
+                code, where = "own-land" if owner_of(view, piece, None) == state else "land-never-got", (text, asked.start(1))
+                view.tell(code, path, f"{message}, so this is never true", hint, confidence=CERTAIN, inside=where)
+
+
+def owner_of(view: LintContext, piece: str, day: date | None) -> str | None:
+    """Return the owner that the map gives a piece on a day, by default the first."""
+    scenario, owner = view.scenario, None
+    if (atlas := lands()) is not None and piece in (atlas := atlas.with_regions(scenario.map.regions)).pieces:
+        owner = atlas.owners[atlas.pieces.index(piece)]
+    for name in (owner, piece):  # the assignment of a piece takes precedence over that of its country
+        owner = next((state for state, pieces in scenario.map.shown_as.items() if name in pieces), owner)
+    entry = scenario.map.pieces.get(piece)
+    for moment in sorted(dated := (entry and entry.owner) or {}, key=first_day_of):
+        owner = dated[moment] if first_day_of(moment) <= (day or scenario.span.first) else owner
+    return owner
 
 
 def _effects(view: LintContext) -> Iterator[EffectBody]:
@@ -133,7 +146,7 @@ def _fought_over(view: LintContext) -> set[tuple[Any, Any]]:
     """Return the (state, piece) pairs where the piece is tied to a location of a crisis that the state is a party to."""
     return {
         (body.get(party), place.get("piece"))
-        for path, body in view.of_events
+        for path, body in view.of_all_events
         if path[-1] == "crisis"
         for place in (body.get("places") or {}).values()
         for party in ("target", "aggressor", "by")

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.models.series import numbers_in
 from sim.scenario.reader.document import KeyPath
 

@@ -3,14 +3,14 @@
 import math
 from datetime import date
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import LIKELY
-from sim.authoring.checks.reachability import Reachability
 from sim.rules.compiler.decorators import uncompiled
 from sim.rules.world.military.at_hand import reach_at
 from sim.rules.world.military.reach import reach_under_fire
 from sim.scenario.attack_obstacles import crises_of, highest_value, obstacle_of_state
-from sim.scenario.build import great_circle
+from sim.scenario.geography.distances import great_circle
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import LIKELY
+from sim.scenario.lint.reachability import Reachability
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.series import knots, value_on
@@ -24,7 +24,7 @@ NOTICEABLE = 0.8
 def crises_that_cannot_begin(view: LintContext) -> None:
     """Report crises whose attacker is unable to attack on any day on which the event can fire."""
     reach, scenario = Reachability.of(view), view.scenario
-    for name, event in scenario.events.items():
+    for name, event in view.events.items():
         if name in reach.dead:
             continue
         for path, crisis in crises_of(event):
@@ -74,7 +74,7 @@ def _of_a_group(view: LintContext, crisis: CrisisEffect, first: date, last: date
 def attacks_that_cannot_be_delivered(view: LintContext) -> None:
     """Report attacks with more men than the attacker has, or can bring to a country that it does not border."""
     scenario = view.scenario
-    for name, event in scenario.events.items():
+    for name, event in view.events.items():
         for path, crisis in crises_of(event) if event.occurs != "conditioned" else ():
             state, day = attacker_of(scenario, crisis), (event.at or Reachability.of(view).earliest(name)).toordinal()
             country = crisis.country or crisis.target

@@ -1,14 +1,13 @@
 """A finding: a diagnostic with its layer, its confidence and its consequences.
 
-It is separate from `Diagnostic` because loading must be fast and reports only certainties, whereas `article4 check` also reports
-likely and possible problems and folds consequences into their root cause.
+The passes also report likely and possible problems, and their consequences are folded into their root cause.
 """
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
-from sim.authoring.checks.diagnostic_codes import layer_of, link_to
+from sim.scenario.diagnostic_codes import layer_of, link_to
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.error_grouping import file_order

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 from datetime import date, timedelta
 from typing import Any
 
-from sim.authoring.checks.context import LintContext
+from sim.scenario.lint.context import LintContext
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit

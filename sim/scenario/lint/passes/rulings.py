@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from contextlib import suppress
 
-from sim.authoring.checks.context import LintContext
 from sim.rules.vocab import law
+from sim.scenario.lint.context import LintContext
 from sim.scenario.models.charters import Charter, versions_of
 from sim.scenario.models.effects.organisations import Amend, ProposeAmendment
 from sim.scenario.reader.document import KeyPath
@@ -15,6 +15,9 @@ RULING_HOOKS = ("claim_upheld", "claim_rejected")
 
 def rulings_without_effect(view: LintContext) -> None:
     """Report contestable cases that a ruling would not widen under any version of the charter, and hooks on no ruling."""
+    is_concerned = any(path[-1] in (Amend.key, ProposeAmendment.key, "on") for path, _ in view.of_events)
+    if not (is_concerned or view.examines("organisations")):
+        return
     ruling = set()
     for name, organisation in view.scenario.organisations.items():
         changes = list(_amendments(view, name))
@@ -25,7 +28,7 @@ def rulings_without_effect(view: LintContext) -> None:
                     hint = f"remove it, or let `in_case_of` allow more troops for `{law.GRAVER[case]}` than for `{case}`"
                     reason = _why_idle(organisation.charter, case)
                     view.tell("clause-without-use", (*path, "contestable", index), reason, hint)
-    for name, event in view.scenario.events.items():
+    for name, event in view.events.items():
         if event.on is not None and event.on.what in RULING_HOOKS:
             council = event.on.organisation
             if not ruling or (council is not None and council not in ruling):
@@ -50,7 +53,7 @@ def _why_idle(charter: Charter, case: str) -> str:
 
 def _amendments(view: LintContext, organisation: str) -> Iterator[tuple[KeyPath, Charter]]:
     """Yield each amendment of a charter that an event can make, with the path of its clauses."""
-    for path, mapping in view.of_events:
+    for path, mapping in view.of_all_events:
         if path[-1] in (Amend.key, ProposeAmendment.key) and mapping.get("organisation") == organisation:
             with suppress(ValueError):  # a template's parameters are not filled in here
                 yield (*path, "set"), Charter.model_validate(mapping.get("set"))

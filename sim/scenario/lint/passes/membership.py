@@ -4,8 +4,8 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any, NamedTuple
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.context import MEMBERS
 

@@ -3,12 +3,11 @@
 from datetime import date
 from functools import partial
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
-from sim.authoring.checks.passes.goals import known_between
-from sim.authoring.checks.reachability import Reachability
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
+from sim.scenario.lint.reachability import Reachability, known_between
 from sim.scenario.models.encoder import Lookup
 
 
@@ -16,7 +15,7 @@ def measures_never_taken(view: LintContext) -> None:
     """Report measures whose `if` cannot hold on the day on which it is read."""
     scenario = view.scenario
     for name, measure in scenario.measures.items():
-        if measure.given is None:
+        if measure.given is None or not view.examines("measures", name):
             continue
         path, day = ("measures", name, "if"), measure.when if isinstance(measure.when, date) else scenario.span.last
         rows = compile_condition(measure.given, Lookup(scenario, view.names), path)

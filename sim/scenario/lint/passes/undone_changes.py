@@ -2,17 +2,17 @@
 
 from datetime import date
 
-from sim.authoring.checks.changes import RULES_ON_HELP, Change, own_changes, scripted_changes
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import LIKELY, Finding
-from sim.authoring.checks.reachability import Reachability
+from sim.scenario.lint.changes import RULES_ON_HELP, Change, own_changes, scripted_changes
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import LIKELY, Finding
+from sim.scenario.lint.reachability import Reachability
 from sim.scenario.models.charter_clauses import clauses_of
 from sim.scenario.validation.pydantic_errors import dotted
 
 
 def undone_changes(view: LintContext) -> None:
     """Report each change after which an inherited dated event sets another value."""
-    changes = own_changes(view) if view.loaded is not None else []
+    changes = own_changes(view) if view.is_valid else []
     changes = [change for change in changes if not _is_overridden(view, change)]
     inherited = sorted(scripted_changes(view, is_own=False), key=lambda one: one.day) if changes else []
     for change in changes:
@@ -25,7 +25,7 @@ def undone_changes(view: LintContext) -> None:
 
 def ignored_base_dates(view: LintContext) -> None:
     """Report the dates that a scenario gives to an inherited base in vain, because an inherited event opens or closes it."""
-    own = view.own.data if view.own is not None and view.loaded is not None and "extends" in view.own.data else {}
+    own = view.own.data if view.own is not None and view.is_valid and "extends" in view.own.data else {}
     dated = {(name, key) for name, base in (own.get("bases") or {}).items() for key in ("since", "until") if key in base}
     for change in scripted_changes(view, is_own=False) if dated else ():
         name, key = change.subject.name, "since" if change.value else "until"

@@ -1,8 +1,8 @@
 """Detect settings that have no effect: zero amounts, parameters at their default, and unusable charter clauses."""
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, LIKELY
 from sim.rules.world.parameters import PARAMETERS
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, LIKELY
 from sim.scenario.models.common import Coded
 from sim.scenario.models.effects import choice_in
 from sim.scenario.models.effects.operands import share_in
@@ -70,6 +70,8 @@ def clauses_without_use(view: LintContext) -> None:
         charter = organisation.charter
         given = charter.model_fields_set
         path: KeyPath = ("organisations", name, "charter")
+        if not view.examines("organisations", name):
+            continue
         if "force" in charter.ladder and not _force_is_signed(view, name):
             message = "no member has signed for the rapid reaction force, so no member is asked to contribute to it"
             hint = "write signed_force: true for a member, or add an event with `sign_force`"
@@ -87,6 +89,6 @@ def _force_is_signed(view: LintContext, organisation: str) -> bool:
     seats = view.scenario.organisations[organisation].members.values()
     return any(seat.signed_force or seat.case_by_case for seat in seats) or any(
         path[-1] == "sign_force" or (path[-1] == "force" and (mapping.get("signed_by") or mapping.get("case_by_case")))
-        for path, mapping in view.of_events
+        for path, mapping in view.of_all_events
         if mapping.get("organisation") == organisation
     )

@@ -1,12 +1,16 @@
 """Detect figures of the wrong size, such as GDP in billions or a unit that is larger than its army."""
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import LIKELY
-from sim.authoring.checks.passes.attacks import most_garrisoned
+from collections.abc import Iterator, Mapping
+
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import LIKELY
+from sim.scenario.lint.passes.attacks import most_garrisoned
+from sim.scenario.merging.authorship import file_of
 from sim.scenario.models.battlefields import attacker_of
-from sim.scenario.models.common import Series
+from sim.scenario.models.common import Series, first_day_of
 from sim.scenario.models.effects.operands import MOST_TROOPS
-from sim.scenario.models.series import numbers_in
+from sim.scenario.models.series import knots, numbers_in, value_on
+from sim.scenario.reader.discovery import is_shipped_file
 from sim.scenario.reader.document import KeyPath
 
 FEWEST = 500.0
@@ -17,23 +21,38 @@ MOST_SOLDIERS = 0.5
 """Maximum plausible number of soldiers per inhabitant, far above any observed value."""
 SMALL_STATE = 1e5
 """A population that is more often meant in persons than in thousands."""
-UNITS = {1e3: "thousands", 1e6: "millions", 1e9: "billions"}
+UNITS = {1e3: "thousands", 1e6: "millions", 1e9: "billions", 1e12: "trillions"}
 
 
 def figures_in_another_unit(view: LintContext) -> None:
-    """Report populations and GDPs that are plausible only in a larger unit."""
-    for name, state in view.scenario.states.items():
-        path: KeyPath = ("states", name)
-        (people_at, people), (gdp_at, gdp) = _first(state.population), _first(state.gdp)
-        soldiers = _first(state.active_military)[1]
-        unit = _unit_of_people(people, soldiers, gdp)
-        if unit is not None:
-            _tell(view, (*path, "population", *people_at), people, unit, "persons")
-            people *= unit
-        if people > 0 and 0 < gdp < POOREST * people:
-            unit = next((one for one in UNITS if POOREST * people <= gdp * one <= RICHEST * people), None)
-            if unit is not None:
-                _tell(view, (*path, "gdp", *gdp_at), gdp, unit, "USD")
+    """Report the first population and the first GDP of each state that are plausible only in another unit."""
+    for name in view.scenario.states:
+        found = [*_implausible_figures(view, name)] if view.examines("states", name) else []
+        for path, message, remedy in {one[0][2]: one for one in reversed(found)}.values():
+            view.tell("wrong-unit", path, message, remedy)
+
+
+def _implausible_figures(view: LintContext, name: str) -> Iterator[tuple[KeyPath, str, str]]:
+    """Yield the path, the message and the remedy for each such figure, on each day for which the state has one."""
+    state, first = view.scenario.states[name], view.scenario.span.first.toordinal()
+    courses = [knots(series, first) for series in (state.population, state.active_military, state.gdp)]
+    for key in ("population", "gdp"):
+        series = getattr(state, key)
+        for moment, figure in series.items() if isinstance(series, Mapping) else [(None, series)]:
+            day = first if moment is None else first_day_of(moment).toordinal()
+            path = ("states", name, key, *([] if moment is None else [moment]), *_first(figure)[0])
+            people, soldiers, gdp = (value_on(course, day) for course in courses)
+            unit = _unit_of_people(people, soldiers, gdp)
+            if key == "population":
+                if unit is not None:
+                    yield path, *_too_little(people, unit, "persons")
+                continue
+            if unit is not None and not is_shipped_file(file_of(view.written, ("states", name, "population"))):
+                people *= unit
+            if people > 0 and 0 < gdp < POOREST * people:
+                yield path, *_too_little(gdp, next((one for one in UNITS if POOREST * people <= gdp * one), max(UNITS)), "USD")
+            elif 0 < RICHEST * people < gdp:
+                yield path, f"{gdp:g} USD is far too much for {people:,.0f} people", "write plain USD, and check the zeros"
 
 
 def absurd_strengths(view: LintContext) -> None:
@@ -61,7 +80,7 @@ def absurd_strengths(view: LintContext) -> None:
         )
     for name, group in scenario.actors.items():
         compare(("actors", name, "men"), group.men, MOST_TROOPS, "any army has had")
-    for name, event in scenario.events.items():
+    for name, event in view.events.items():
         if (crisis := event.crisis) is not None:
             home = attacker_of(scenario, crisis) or crisis.target
             for key, troops, state in (("men", crisis.men, home), ("holders", crisis.holders, crisis.target)):
@@ -89,7 +108,7 @@ def _unit_of_people(people: float, soldiers: float, gdp: float) -> float | None:
     return next((one for one in (1e3, 1e6) if soldiers <= MOST_SOLDIERS * people * one and gdp <= RICHEST * people * one), None)
 
 
-def _tell(view: LintContext, path: KeyPath, number: float, unit: float, needed: str) -> None:
-    """Report one figure, suggesting the intended number."""
+def _too_little(number: float, unit: float, needed: str) -> tuple[str, str]:
+    """Return the message about a figure that is written in a larger unit, and the remedy."""
     message = f"{number:g} {needed} is far too little for a state: this looks like {UNITS[unit]}, and plain {needed} are needed"
-    view.tell("wrong-unit", path, message, f"write {number * unit:.15g}", confidence=LIKELY)
+    return message, f"write {number * unit:.15g}"

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from pydantic import BaseModel
 
-from sim.authoring.checks.context import LintContext
+from sim.scenario.lint.context import LintContext
 from sim.scenario.models.charter_clauses import clauses_of
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.effects import EffectBody

@@ -2,11 +2,11 @@
 
 import re
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN, LIKELY, POSSIBLE
-from sim.authoring.checks.reachability import Reachability
 from sim.scenario.bytecode.bounds import expression_bounds
 from sim.scenario.bytecode.satisfiability import is_possible, negated
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN, LIKELY, POSSIBLE
+from sim.scenario.lint.reachability import Reachability
 from sim.scenario.merging.removals import names_in
 from sim.scenario.validation.pydantic_errors import dotted
 

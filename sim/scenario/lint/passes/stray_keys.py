@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from pydantic import BaseModel
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
 from sim.scenario.errors import did_you_mean, quote
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.merging.reference_owner import is_measured_by_default
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath

@@ -3,8 +3,7 @@
 from collections.abc import Iterator
 from datetime import date
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.passes.outcomes import AFTERMATH_DAYS
+from sim.scenario.lint.context import LintContext
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import EffectBody, bodies
@@ -13,12 +12,14 @@ from sim.scenario.models.effects.world import Cede, Occupy
 from sim.scenario.models.schema import Scenario
 
 CODE = "end-without-consequence"
+AFTERMATH_DAYS = 90
+"""What happens this soon after a crisis is taken to be its result."""
 
 
 def ends_without_consequence(view: LintContext) -> None:
     """Report a scripted loss after which the land may stay with the loser."""
     scenario = view.scenario
-    for name, event in scenario.events.items():
+    for name, event in view.events.items():
         for crisis in (body.as_crisis() if isinstance(body, War) else body for body in (event.crisis, *bodies(event.do))):
             if not isinstance(crisis, CrisisEffect) or crisis.until is None or crisis.target not in scenario.states:
                 continue

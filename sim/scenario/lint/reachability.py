@@ -8,11 +8,11 @@ from datetime import date, timedelta
 from functools import cached_property
 from typing import NamedTuple
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.event_conditions import FiringConstraints
 from sim.rules.script import opcodes
 from sim.rules.vocab.calendar import NEVER
 from sim.scenario.bytecode.bounds import NO, YES, Bounds, expression_bounds, nothing_known
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.event_conditions import FiringConstraints
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.states import StateEnding
 from sim.scenario.models.encoder import Lookup
@@ -74,11 +74,11 @@ class Reachability:
         self.view = view
         self.scenario = view.scenario
         self.dead: dict[str, DeadEventReason] = {}
-        self.occasions = {name: FiringConstraints(view, name, self.earliest(name)) for name in self.scenario.events}
+        self.occasions = {name: FiringConstraints(view, name, self.earliest(name)) for name in view.events}
         excluded = {name: death for name, one in self.occasions.items() if (death := _excluded(one)) is not None}
         while True:
             before = len(self.dead)
-            for name, event in self.scenario.events.items():
+            for name, event in view.events.items():
                 if name not in self.dead and (death := self._death(name, event) or excluded.get(name)) is not None:
                     self.dead[name] = death
             self.__dict__.pop("constants", None)
@@ -139,8 +139,9 @@ class Reachability:
 
     @cached_property
     def left_out(self) -> set[str]:
-        """The inherited events that the scenario drops, events beyond its span, and those that are dead because of either."""
+        """The events that the scenario drops, switches off or dates beyond its span, and those that are dead because of them."""
         found = {*self.view.written.never, *(name for name, event in self.scenario.events.items() if event.beyond_span)}
+        found |= {name for name, event in self.view.events.items() if str(event.requires).lower() == "false"}
         while more := {name for name, death in self.dead.items() if death.because in {("events", one) for one in found}} - found:
             found |= more
         return found
@@ -185,3 +186,14 @@ class Reachability:
         value = self.constants[sort, str(name)]
         shown = ("true" if value else "false") if sort == "flag" else f"{value:g}"
         return f": the {sort} {name} is {shown} from the first day to the last"
+
+
+def known_between(view: LintContext, reach: Reachability, first: date, last: date, op: int, a: int, b: int) -> Bounds | None:
+    """Return the bounds of a lookup on the days from `first` to `last`, or None."""
+    if op == opcodes.TODAY:
+        return Bounds(first.toordinal(), last.toordinal())
+    if op == opcodes.YEAR:
+        return Bounds(first.year, last.year)
+    if op in OF_EVENTS and a < len(view.names.events) and reach.earliest(view.names.events[a]) > last:
+        return OF_EVENTS[op]
+    return reach.known(op, a, b)

@@ -5,12 +5,12 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.event_conditions import FiringConstraints, quoted
-from sim.authoring.checks.finding import LIKELY
-from sim.authoring.checks.reachability import Reachability
 from sim.scenario.bytecode.bounds import expression_bounds
 from sim.scenario.bytecode.satisfiability import is_possible
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.event_conditions import FiringConstraints, quoted
+from sim.scenario.lint.finding import LIKELY
+from sim.scenario.lint.reachability import Reachability
 from sim.scenario.models.effects import EffectBody, crises, organisations, seats, troops
 from sim.scenario.models.effects.quantities import QUANTITIES, Set, Shift
 from sim.scenario.reader.document import KeyPath
@@ -114,7 +114,7 @@ def needed_by(effect: EffectBody) -> str | None:
 def effects_ruled_out(view: LintContext) -> None:
     """Report effects that change nothing whenever their event's conditions hold."""
     reach = Reachability.of(view)
-    for name, event in view.scenario.events.items():
+    for name, event in view.events.items():
         if name in reach.dead or not event.do:
             continue
         before = [] if event.crisis is None else [(crises.__name__, {name, *_names_in(event.crisis)})]

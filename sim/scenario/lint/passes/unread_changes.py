@@ -3,8 +3,8 @@
 import re
 from collections.abc import Iterator
 
-from sim.authoring.checks.context import LintContext
-from sim.authoring.checks.finding import CERTAIN
+from sim.scenario.lint.context import LintContext
+from sim.scenario.lint.finding import CERTAIN
 from sim.scenario.models.schema import Scenario
 
 OF_THE_FOCUS = ("cohesion", "channel", "arms_discount")
@@ -21,7 +21,7 @@ def changes_that_nothing_reads(view: LintContext) -> None:
             if isinstance(subject, str) and (quantity, subject) in unread and not _is_read(view, quantity, subject):
                 reason, remedy = unread[quantity, subject]
                 message = f"this cannot affect a run: {reason}, and no condition reads `{quantity}({subject})`"
-                view.tell("shift-of-nothing", (*path, quantity), message, remedy, confidence=CERTAIN, at_key=True)
+                view.tell("change-unread", (*path, quantity), message, remedy, confidence=CERTAIN, at_key=True)
 
 
 def _unread_by_rules(scenario: Scenario) -> Iterator[tuple[str, str, str, str]]:

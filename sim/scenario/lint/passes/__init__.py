@@ -1,0 +1,1 @@
+"""The checks that loading applies, one module per subject. `registry` lists them."""
