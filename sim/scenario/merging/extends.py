@@ -207,7 +207,6 @@ def _resolved(own: MergedSource, file: Path | None, way: tuple[Extending, ...], 
     shipped = [] if is_shipped else shipped
     if not is_shipped:
         _settle_states(base, own)
-    if shipped:
         keep_the_past(base, own)
     repairs = together.repairs if shipped else Repairs()
     ignore_entries(own, repairs.left_out)

@@ -14,8 +14,8 @@ from sim.scenario.models.introspection import fields_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, shipped
-from sim.scenario.merging.neighbours import NEIGHBOURS_FILE
 from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.main_files import NEIGHBOURS_FILE
 
 OF_A_CRISIS = {
     "end_crisis": "of",
