@@ -87,7 +87,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     factors, values = _design(request, [one.scenario for one in loaded], display)
     for override in request.overrides:
         if any(override.partition("=")[0].strip() == f"parameters.{factor.name}" for factor in factors):
-            raise OptionError("--set", f"{override} would have no effect, because the sweep varies that parameter: leave out one")
+            raise OptionError(f"{override} would have no effect, because the sweep varies that parameter: leave out one", "--set")
     starts, texts, records = {}, {}, ()
     for one in loaded:
         name = one.scenario.id
