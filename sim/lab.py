@@ -145,7 +145,7 @@ def batch(
         out: The result folder. Defaults to a temporary one.
         jobs: The number of threads. Defaults to the number of CPUs and does not affect the results.
         as_recorded_until: Follow the scenario's historical record until this day.
-        fresh: Replace other results in `out`.
+        fresh: Move other results in `out` to its subfolder `earlier-results`.
         cluster: The address of a Dask scheduler to simulate on.
         shard: Simulate only one partition, such as `"3/16"`, into `out`. `merge` joins them.
         agents: Your subclass of `State` for all states, or a mapping from state ids, with `"*"` for the rest. A class may be

@@ -6,8 +6,10 @@ from sim.game.article.compose import compose
 from sim.game.article.page import Page
 from sim.game.article.timeline import Timeline
 from sim.gui.article_map import article_map
-from sim.utils.atomic_files import rewrite_file
 from sim.utils.language.translation import ENGLISH, languages, names_in
+from sim.utils.own_files import write_output
+
+ARTICLE = "article"
 
 
 def article_page(timeline: Timeline, language: str = "en") -> str:
@@ -19,4 +21,4 @@ def article_page(timeline: Timeline, language: str = "en") -> str:
 
 def write_article(timeline: Timeline, path: Path, language: str = "en") -> None:
     """Write the article to a file. Raises OSError if that fails; an older file is then unchanged."""
-    rewrite_file(path, article_page(timeline, language).encode())
+    write_output(path, article_page(timeline, language).encode(), ARTICLE)

@@ -5,11 +5,11 @@ from pathlib import Path
 
 import pygame
 
-from sim.utils.atomic_files import rewrite_file
+from sim.utils.own_files import write_output
 
 
 def save_picture(surface: pygame.Surface, path: Path) -> None:
     """Write a picture in the format of the path's ending. Raises OSError or `pygame.error`, and then keeps an older file."""
     content = io.BytesIO()
     pygame.image.save(surface, content, path.name)
-    rewrite_file(path, content.getvalue())
+    write_output(path, content.getvalue(), "picture")

@@ -9,15 +9,15 @@ from pathlib import Path
 if sys.platform == "win32":
     import msvcrt
 
-    def try_lock(handle: int) -> None:
-        """Lock an open file without waiting. Raises OSError if it is held or cannot be locked."""
+    def try_lock(handle: int, _shared: bool = False, /) -> None:
+        """Lock an open file without waiting, always exclusively. Raises OSError if it is held or cannot be locked."""
         msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
 else:
     import fcntl
 
-    def try_lock(handle: int) -> None:
+    def try_lock(handle: int, shared: bool = False, /) -> None:
         """Lock an open file without waiting. Raises OSError if it is held or cannot be locked."""
-        fcntl.flock(handle, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        fcntl.flock(handle, (fcntl.LOCK_SH if shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
 
 
 def supports_locks(folder: Path) -> bool:

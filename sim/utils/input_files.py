@@ -9,9 +9,21 @@ from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from pathlib import Path
+from typing import Any, NamedTuple
 
 Identity = tuple[int, int] | str
-_inputs: ContextVar[dict[Identity, str] | None] = ContextVar("inputs", default=None)
+
+
+class Command(NamedTuple):
+    """What a running command keeps until it ends."""
+
+    inputs: dict[Identity, str]
+    locks: dict[str, Any]
+    """Its locks on folders, by real path. They are closed at the end."""
+
+
+_command: ContextVar[Command | None] = ContextVar("command", default=None)
+running_command = _command.get
 
 
 class OutputIsInputError(OSError):
@@ -20,30 +32,34 @@ class OutputIsInputError(OSError):
 
 @contextmanager
 def protecting_inputs() -> Generator[None]:
-    """Protect the files that this thread reads in the block, until its end. It also serves as a decorator."""
-    token = _inputs.set({})
+    """Run a block as one command, whose inputs stay protected and whose folders stay locked. It also serves as a decorator."""
+    command = Command({}, {})
+    token = _command.set(command)
     try:
         yield
     finally:
-        _inputs.reset(token)
+        _command.reset(token)
+        for lock in reversed(command.locks.values()):
+            lock.close()
 
 
 def note_input(path: str | os.PathLike[str]) -> None:
     """Protect a file, if it exists and a block of `protecting_inputs` is running."""
-    inputs = _inputs.get()
-    if inputs is not None and (identity := _identity_of(path)) is not None:
-        inputs.setdefault(identity, os.fspath(path))
+    command = running_command()
+    if command is not None and (identity := _identity_of(path)) is not None:
+        command.inputs.setdefault(identity, os.fspath(path))
 
 
 def is_input(path: Path) -> bool:
     """Return whether a file is protected."""
-    return _identity_of(path) in (_inputs.get() or ())
+    command = running_command()
+    return command is not None and _identity_of(path) in command.inputs
 
 
 def require_not_input(path: Path) -> None:
     """Raise OutputIsInputError if a file, or any file below a folder, is protected."""
-    inputs = _inputs.get()
-    if not inputs:
+    command = running_command()
+    if command is None or not (inputs := command.inputs):
         return
     for file in path.rglob("*") if os.path.isdir(path) else [path]:
         if (identity := _identity_of(file)) is not None and identity in inputs:

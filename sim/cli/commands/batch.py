@@ -48,7 +48,7 @@ def command(
     uncertain: UncertainOption = None,
     since: FromOption = None,
     as_recorded: AsRecordedOption = False,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Overwrite results that were produced with other settings.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     chunk: Annotated[
         int | None,
         typer.Option(min=1, max=1_000_000, help="Runs per work chunk; automatic by default. Does not affect results."),
@@ -85,14 +85,14 @@ def command(
             run_partition(batch, out, out, screen, way)
             return DONE
         if makes_room:
-            make_room_for_batch(out, batch.request, screen)
+            make_room_for_batch(out, batch.request, screen, fresh)
         summaries = [run_batch(batch.start, batch.request, out, screen, way)]
         compare_batch_with_parent(scenarios[0], batch, out, summaries[0], screen, agents, may_run=not as_json)
     else:
         from sim.experiments.drivers.comparisons import finish_comparison, run_batches
 
         if makes_room:
-            make_room_for_comparison(out, {name: batch.request for name, batch in batches.items()}, screen)
+            make_room_for_comparison(out, {name: batch.request for name, batch in batches.items()}, screen, fresh)
         summaries = run_batches(batches, out, 0, False, screen, way)
         if summaries is None:
             return DONE

@@ -43,7 +43,7 @@ def command(
     jobs: Annotated[int, typer.Option(min=0, max=256, help="Number of processes; 0 for one per core.")] = 1,
     out: Annotated[Path | None, typer.Option(help="Result folder; by default one in benchmarks/, named after the agent.")] = None,
     time_limit: Annotated[float, typer.Option(min=0, metavar="SECONDS", help="Time for one move; 0 for no limit.")] = 60,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Delete the results in the folder and start again.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Move the results to earlier-results and start again.")] = False,
     keep_games: Annotated[
         bool, typer.Option("--keep-games", help="Keep the finished games although the agent has been edited.")
     ] = False,

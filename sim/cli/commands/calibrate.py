@@ -36,7 +36,7 @@ def command(
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Set aside other results that the folder holds.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     overrides: SetOption = None,
     quiet: QuietOption = False,
 ) -> int:

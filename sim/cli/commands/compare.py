@@ -75,7 +75,7 @@ def command(
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Overwrite results that were produced with other settings.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print only errors (and JSON, if requested).")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print the findings as JSON instead of tables.")] = False,
     uncertain: UncertainOption = None,

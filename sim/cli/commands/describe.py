@@ -22,12 +22,12 @@ def command(
     from sim.experiments.description.odd_protocol import description
     from sim.scenario.build import build
     from sim.scenario.load import load
-    from sim.utils.atomic_files import rewrite_file
+    from sim.utils.own_files import write_output
 
     text = description(build(load(world, tuple(overrides or ()))))
     if out is None:
         show(text, newline=False)
     else:
-        rewrite_file(out, text.encode())
+        write_output(out, text.encode(), "description")
         print_notice(f"{out}: wrote the description of {world}")
     return DONE

@@ -10,8 +10,8 @@ from sim.cli.common import DONE, FAULT
 from sim.cli.options import Crises, QuietOption, ScenarioArgument, beginning, compile_first
 from sim.cli.output import print_notice, write_text
 from sim.experiments.drivers.options import day_within
-from sim.utils.atomic_files import rewrite_file
 from sim.utils.input_files import is_input, protecting_inputs, require_not_input
+from sim.utils.own_files import write_output
 
 
 def command(
@@ -56,7 +56,7 @@ def command(
         first_line = out.read_bytes().partition(b"\n")[0] if out.is_file() else b""
         schema = first_line + b"\n" if first_line.startswith(b"# yaml-language-server:") else b""
         with protecting_inputs():  # none: the output was checked above
-            rewrite_file(out, schema + text.encode())
+            write_output(out, schema + text.encode(), "reference")
     return DONE
 
 

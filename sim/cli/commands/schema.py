@@ -8,7 +8,7 @@ import typer
 
 from sim.cli.common import DONE
 from sim.cli.output import line_of, print_notice, write_text
-from sim.utils.atomic_files import rewrite_file
+from sim.utils.own_files import write_output
 
 
 class FileKind(enum.StrEnum):
@@ -40,6 +40,6 @@ def command(
     if out is None:
         write_text(text)
     else:
-        rewrite_file(out, text.encode())
+        write_output(out, text.encode(), "schema")
         print_notice(f"{out}: {len(text):,} characters")
     return DONE

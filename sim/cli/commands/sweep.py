@@ -68,7 +68,7 @@ def command(
     jobs: Annotated[
         int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
     ] = 0,
-    fresh: Annotated[bool, typer.Option("--fresh", help="Replace the results of another sweep in the folder.")] = False,
+    fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print only errors (and JSON, if requested).")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print the findings as JSON instead of tables.")] = False,
     shard: ShardOption = None,
@@ -105,7 +105,7 @@ def command(
     screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
     planned, folder = plan_sweep(request, screen), out or Path("sweep")
     if way.makes_room(out):
-        make_room_for_sweep(folder, planned.plan, screen)
+        make_room_for_sweep(folder, planned.plan, screen, fresh)
     findings = run_sweep(planned, folder, screen, way)
     if findings is not None and as_json:
         write_json(as_values(findings.influences, findings.differences) | {"cautions": findings.cautions}, indent=2)

@@ -9,6 +9,7 @@ import json
 import shutil
 import threading
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import ExitStack, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -21,21 +22,35 @@ from sim.experiments.batch.data_dictionary import Column
 from sim.experiments.batch.earlier_results import is_outdated, set_aside
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import file_digest, write_error_message
-from sim.experiments.batch.layout import CARD, FILES, FINDINGS, LABELS, REQUEST, SHARDS, SUMMARY, YEARS
-from sim.experiments.batch.lock import Lock
+from sim.experiments.batch.layout import (
+    CARD,
+    EARLIER,
+    FILES,
+    FINDINGS,
+    LABELS,
+    REQUEST,
+    SCENARIO_COPY,
+    SHARDS,
+    SUMMARY,
+    TIMING,
+    YEARS,
+)
+from sim.experiments.batch.lock import locked
 from sim.experiments.batch.parquet import read_table
 from sim.experiments.batch.request import FORMAT, Request, fingerprint, json_text, without_display_text
-from sim.experiments.batch.result_folders.claims import claim_folder
+from sim.experiments.batch.result_folders.claims import RESULTS, claim_folder, set_aside_derived, start_afresh
 from sim.experiments.batch.result_folders.kinds import BATCH
 from sim.experiments.batch.result_folders.request_differences import plain_differences
-from sim.experiments.batch.scenario_copy import remove_results, write_copy
+from sim.experiments.batch.scenario_copy import write_copy
 from sim.experiments.batch.shards import Shard
 from sim.experiments.batch.tables import names_of
 from sim.utils.atomic_files import remove_temporaries, write_atomically
+from sim.utils.input_files import require_not_input
+from sim.utils.own_files import keeping_edits
 
 
 class Folder:
-    """The results of one request in a folder. Holds the folder's lock from `open` to `close`."""
+    """The results of one request in a folder. Holds the folder's lock from `open` to `close` at least."""
 
     def __init__(self, path: Path, request: Request) -> None:
         """Bind a path to a request, without touching the disk."""
@@ -45,7 +60,9 @@ class Folder:
         self._request = request
         self.mark = fingerprint(self.asked)
         """The request fingerprint that each shard carries."""
-        self._lock: Lock | None = None
+        self._lock = ExitStack()
+        self.is_locked = False
+        """Whether `open` has got an effective lock. Some file systems do not support locks."""
         self.shards: list[Shard] = []
         self.damaged: list[Path] = []
         """Shards that were corrupt or did not match their file name. Their runs are simulated again."""
@@ -83,7 +100,7 @@ class Folder:
         """Lock the folder, claim it for this request and find the finished runs.
 
         Args:
-            replace: Delete the results of a different request. Results of the same command under other rules are always kept; see
+            replace: Set aside the results of a different request. Those of the same command under other rules always are; see
                 `earlier`.
 
         Raises:
@@ -92,11 +109,7 @@ class Folder:
         if self.path.exists() and not self.path.is_dir():
             raise BatchError(f"{self.path} is a file: choose a folder for the results (--out)")
         claim_folder(self.path, BATCH, replace)
-        try:
-            self._shards_folder.mkdir(parents=True, exist_ok=True)
-            self._lock = Lock(self._shards_folder / "lock")
-        except OSError as error:
-            raise write_error_message(self.path, error) from None
+        self.is_locked = self._lock.enter_context(locked(self.path)).is_held
         try:
             self._claim(replace)
             write_copy(self.path, self._request.scenario_files)
@@ -110,18 +123,11 @@ class Folder:
 
     def close(self) -> None:
         """Release the lock."""
-        if self._lock is not None:
-            self._lock.release()
-            self._lock = None
+        self._lock.close()
 
     @property
     def _shards_folder(self) -> Path:
         return self.path / SHARDS
-
-    @property
-    def is_locked(self) -> bool:
-        """Whether the lock is effective. Some file systems do not support locks."""
-        return self._lock is not None and self._lock.is_held
 
     @property
     def is_gone(self) -> bool:
@@ -135,16 +141,28 @@ class Folder:
             return
         if before is not None and not _is_newer(before) and is_outdated(before, self.asked):
             self.earlier = set_aside(self.path, before)
+            require_not_input(self.path / SCENARIO_COPY)
+            set_aside_derived(self.path)
+            shutil.rmtree(self.path / SCENARIO_COPY, ignore_errors=True)  # the earlier results have their own
         elif before is not None and not replace:
             raise BatchError(self._refusal(before))
-        names = (*reversed(FILES), f"{SHARDS}/{LABELS}", f"{SHARDS}/{REQUEST}")
-        if before is not None:
-            remove_results(self.path, names)
-        for name in names:  # those of this request, if they are damaged
-            (self.path / name).unlink(missing_ok=True)
+        elif before is not None:
+            start_afresh(self.path, BATCH)
+        self._remove_files()
+        self._shards_folder.mkdir(parents=True, exist_ok=True)
         for shard in shards.find_shards(self._shards_folder):
             shard.path.unlink()
         write_atomically(self._shards_folder / REQUEST, json_text(self.asked).encode())
+
+    def _remove_files(self) -> None:
+        """Delete what is left of results. A file that differs from its checksum may be edited and not damaged, and is kept."""
+        card = _read_json(self.path / CARD) or {}
+        told = files if isinstance(files := card.get("files"), dict) else {}
+        for name in (*reversed(FILES), f"{SHARDS}/{LABELS}", f"{SHARDS}/{REQUEST}"):
+            path = self.path / name
+            is_changed = card and name in FILES and name not in (CARD, TIMING) and not _is_as_told(path, told.get(name))
+            with keeping_edits(path, RESULTS) if is_changed else nullcontext():
+                path.unlink(missing_ok=True)
 
     def _request_there(self) -> dict[str, Any] | None:
         """Return the stored request, finished or not; {} if it is damaged; None if there are none."""
@@ -170,7 +188,7 @@ class Folder:
             told = f"{self.path} holds {later}; this one reads format {FORMAT}"
         else:
             told = "\n  ".join([f"{self.path} holds the results of a different request:", *plain_differences(before, self.asked)])
-        return f"{told}\nchoose another folder (--out), or replace its contents (--fresh)"
+        return f"{told}\nchoose another folder (--out), or move them to {EARLIER} (--fresh)"
 
     # ------------------------------------------------------------------ finished runs
 
@@ -260,9 +278,9 @@ class Folder:
         self.remove_shards()
 
     def remove_shards(self) -> None:
-        """Release the lock and delete the shards."""
-        self.close()
+        """Delete the shards, and close the folder."""
         shutil.rmtree(self._shards_folder, ignore_errors=True)
+        self.close()
 
 
 def _request_of(card: Mapping[str, Any]) -> dict[str, Any]:

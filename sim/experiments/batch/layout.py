@@ -1,5 +1,7 @@
 """Names of the files and subfolders in a result folder."""
 
+from sim.utils.own_files import EARLIER as EARLIER
+
 CARD, TIMING, SUMMARY, FINDINGS, YEARS = "card.json", "timing.json", "summary.md", "summary.json", "years.parquet"
 DRAWS = "draws.parquet"
 RUN_TABLES = ("runs", "crises", "decisions", "deployments", "deals", "series")
@@ -20,5 +22,3 @@ SHARDS = ".shards"
 REQUEST, LABELS = "request.json", "labels.json"
 SCENARIO_COPY = "scenario-used"
 """Holds the scenario as it was simulated. A subfolder, so that `--out .` cannot replace the user's own scenario.yaml."""
-EARLIER = "earlier-results"
-"""Holds the results that newer ones have displaced, in one subfolder for each result."""

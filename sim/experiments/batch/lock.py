@@ -1,52 +1,112 @@
-"""A folder lock that stops two batches from writing to the same folder. It is released when its process exits."""
+"""Keep two commands from using one result folder, unless both only read it. A lock is also released when its process exits."""
 
 import os
+import time
+from collections.abc import Generator
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 
 from sim.experiments.batch.errors import BatchError
 from sim.utils.atomic_files import NOT_OFFERED
 from sim.utils.file_locks import supports_locks, try_lock
+from sim.utils.input_files import running_command
 
+LOCK = ".article4-lock"
 TRIES = 20
 """Attempts to lock a file that was just removed. Limited, because a network share may change inode numbers on every stat."""
+PAUSE = 0.01
+"""Seconds between attempts. A reader that leaves excludes the others for a moment."""
 
 
 class Lock:
-    """An exclusive inter-process file lock."""
+    """An inter-process lock on a folder. It leaves no file behind, and no folder that it has created and that stays empty."""
 
-    def __init__(self, path: Path) -> None:
-        """Acquire the lock. On a file system without locks this succeeds with `is_held` False.
+    def __init__(self, folder: Path, shared: bool = False) -> None:
+        """Acquire the lock, `shared` for reading. Where the folder cannot be written or locked, `is_held` is False.
 
         Raises:
-            BatchError: Another process holds the lock.
-            OSError: The file cannot be created.
+            BatchError: Another command holds the lock.
         """
-        self.is_held = True
+        self.shared, self._file = shared, folder.absolute() / LOCK
+        self._is_new = not shared and not os.path.lexists(folder)
+        self._handle: int | None = None
+        self.is_held = False
         """Whether the lock actually excludes other processes."""
-        for _ in range(TRIES):
-            self._handle: int | None = os.open(path, os.O_RDWR | os.O_CREAT, 0o644)
+        for tries_left in reversed(range(TRIES)):
+            if (handle := self._open()) is None:
+                return  # whatever is to be written there reports the cause
             try:
-                try_lock(self._handle)
+                try_lock(handle, shared)
             except OSError as refusal:
                 # Shares refuse locks with many error numbers, among them the one for a lock that is held.
                 is_taken = isinstance(refusal, BlockingIOError)
-                if refusal.errno in NOT_OFFERED or not (is_taken or supports_locks(path.parent)):
-                    self.is_held = False
+                if refusal.errno in NOT_OFFERED or not (is_taken or supports_locks(folder)):
+                    self._handle = handle
                     return
-                self.release()
-                if is_taken or isinstance(refusal, PermissionError):
-                    raise BatchError(f"another batch is currently writing to {path.parent.parent}") from None
-                raise
-            if _is_at(self._handle, path):
+                os.close(handle)
+                if not tries_left:
+                    remedy = "wait until it has finished" + ("" if shared else ", or choose another folder (--out)")
+                    raise BatchError(f"another command is currently using {folder}: {remedy}") from None
+                time.sleep(PAUSE)
+                continue
+            if _is_at(handle, self._file):
+                self._handle, self.is_held = handle, True
                 return
-            self.release()  # the previous holder has just finished and removed the file
-        self.is_held = False
+            os.close(handle)  # the previous holder has just finished and removed the file
 
-    def release(self) -> None:
+    def _open(self) -> int | None:
+        with suppress(OSError):
+            if not self.shared:
+                self._file.parent.mkdir(parents=True, exist_ok=True)
+            return os.open(self._file, os.O_RDWR | os.O_CREAT, 0o666)
+        with suppress(OSError):  # the file of another user
+            return os.open(self._file, os.O_RDONLY)
+        return None
+
+    def close(self) -> None:
         """Release the lock."""
-        if self._handle is not None:
-            os.close(self._handle)
-            self._handle = None
+        if self._handle is None:
+            return
+        # POSIX must remove the file while it is held. Windows can remove it only when nobody has it open.
+        with suppress(OSError):
+            if self.is_held:
+                try_lock(self._handle)  # fails while another reader remains
+            self._file.unlink()
+        os.close(self._handle)
+        self._handle = None
+        with suppress(OSError):
+            if os.name == "nt":
+                self._file.unlink()
+            if self._is_new:
+                self._file.parent.rmdir()
+
+
+def hold_folder(folder: Path, shared: bool = False) -> None:
+    """Lock a folder until the running command ends, if there is one; see `protecting_inputs`. Raises as `Lock` does."""
+    if (command := running_command()) is None:
+        return
+    if (held := _held(folder)) is not None:
+        if shared or not held.shared:
+            return
+        held.close()
+    command.locks[os.path.realpath(folder)] = Lock(folder, shared)
+
+
+@contextmanager
+def locked(folder: Path) -> Generator[Lock]:
+    """Lock a folder for a block, unless the running command holds it already. Raises as `Lock` does."""
+    if (held := _held(folder)) is not None and held.shared:
+        hold_folder(folder)
+    if (held := _held(folder)) is not None:
+        yield held
+    else:
+        with closing(Lock(folder)) as lock:
+            yield lock
+
+
+def _held(folder: Path) -> Lock | None:
+    command = running_command()
+    return None if command is None else command.locks.get(os.path.realpath(folder))
 
 
 def _is_at(handle: int, path: Path) -> bool:

@@ -1,16 +1,14 @@
 """The copy of its scenario that a result folder holds, so that it does not depend on files that change later."""
 
-import shutil
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from pathlib import Path
 
 from sim.experiments.batch.layout import SCENARIO_COPY
-from sim.experiments.batch.result_folders.claims import set_aside_derived
 from sim.scenario.build import with_reference
 from sim.scenario.load import LoadedScenario
 from sim.scenario.merging.resolve import Resolved
-from sim.utils.atomic_files import write_atomically
-from sim.utils.input_files import is_input, require_not_input
+from sim.utils.input_files import is_input
+from sim.utils.own_files import write_output
 
 GAME_ONLY = ("cards", "record")
 """Sections that no batch reads, unless it follows the record to a `start`.
@@ -37,19 +35,4 @@ def write_copy(folder: Path, files: Mapping[str, bytes]) -> None:
         path = folder / SCENARIO_COPY / name
         path.parent.mkdir(parents=True, exist_ok=True)
         if not is_input(path):  # the same results are resumed from their own copy
-            write_atomically(path, content)
-
-
-def remove_results(folder: Path, names: Sequence[str]) -> None:
-    """Delete results that are being replaced, in this order, with their scenario copy. Set aside what was derived from them.
-
-    Raises:
-        OSError: A file cannot be deleted. If one is an input of the running command, none has been.
-    """
-    for name in (*names, SCENARIO_COPY):
-        require_not_input(folder / name)
-    set_aside_derived(folder)
-    for name in names:
-        (folder / name).unlink(missing_ok=True)
-    if (folder / SCENARIO_COPY).is_dir():
-        shutil.rmtree(folder / SCENARIO_COPY)
+            write_output(path, content, "scenario copy")

@@ -10,6 +10,7 @@ from pathlib import Path
 import numpy as np
 
 from sim.experiments.batch.errors import BatchError
+from sim.experiments.batch.layout import EARLIER
 from sim.experiments.batch.result_folders.claims import claim_folder, move_to_earlier_results
 from sim.experiments.batch.result_folders.kinds import CALIBRATION
 from sim.experiments.calibration.fit_target import Subject
@@ -54,9 +55,8 @@ class CalibrationStore:
         path = folder / CARD
         if path.exists() and path.read_text(encoding="utf-8") != card:
             if not fresh:
-                raise BatchError(
-                    f"{folder} holds a calibration of another model version, scenario or options: use --fresh, or another --out"
-                )
+                remedy = f"choose another folder (--out), or move it to {EARLIER} (--fresh)"
+                raise BatchError(f"{folder} holds a calibration of another model version, scenario or options\n{remedy}")
             names = [name for name in CALIBRATION.names_in(folder) if not is_input(folder / name)]  # weights may be included
             warn_about_input(f"{folder} held another calibration. It is now in {move_to_earlier_results(folder, names)}.")
         write_atomically(path, card.encode())

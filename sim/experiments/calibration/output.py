@@ -14,7 +14,7 @@ from sim.experiments.formatting.tables import Block, as_markdown
 from sim.experiments.hindcast.scores import Scores
 from sim.experiments.hindcast.tables import scores_block
 from sim.rules.vocab.number_format import percent
-from sim.utils.atomic_files import write_atomically
+from sim.utils.own_files import write_output
 
 REPORT = "calibration.md"
 DOUBTS = 8
@@ -195,14 +195,14 @@ def write_habits(habits: Habits, folder: Path, day: date) -> None:
     for name, own in habits.of.items():
         if any(one.is_told for one in own):
             file = folder / f"habits-{re.sub(r'[^a-z0-9]+', '-', name.lower())}-{day}.yaml"
-            write_atomically(file, habit_file(habits, name, day).encode())
+            write_output(file, habit_file(habits, name, day).encode(), "calibration")
 
 
 def write(answers: Calibration, seats: Calibration | None, folder: Path, day: date) -> Path:
     """Write the report, the other organisations' offsets and the weights file. Return the path of the weights file."""
-    write_atomically(folder / REPORT, as_markdown(blocks(answers, seats), f"Calibration of {day}").encode())
+    write_output(folder / REPORT, as_markdown(blocks(answers, seats), f"Calibration of {day}").encode(), "calibration")
     if answers.habits is not None:
         write_habits(answers.habits, folder, day)
     path = folder / f"weights-{day}.yaml"
-    write_atomically(path, parameter_file(answers, seats, day).encode())
+    write_output(path, parameter_file(answers, seats, day).encode(), "calibration")
     return path

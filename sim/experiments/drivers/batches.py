@@ -13,6 +13,7 @@ from sim.experiments.batch.agent_records import stored_agents
 from sim.experiments.batch.cluster import cluster_at
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.folder import Folder
+from sim.experiments.batch.lock import hold_folder
 from sim.experiments.batch.planning import plan_batch
 from sim.experiments.batch.render import unmet_conditions
 from sim.experiments.batch.request import Request, sampled_inputs, seed_span
@@ -171,6 +172,7 @@ def run_batch(start: Start, request: Request, path: Path, screen: Display, way: 
         BatchError: The folder holds other results, is in use or cannot be written, or the cluster failed.
         Interrupted: The user stopped the batch. Finished runs are saved.
     """
+    hold_folder(path)
     folder = Folder(path, request)
     finished = folder.finished()
     if finished is not None:

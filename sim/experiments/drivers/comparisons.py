@@ -11,7 +11,7 @@ from sim.experiments.batch.crisis_outcomes import crisis_outcomes
 from sim.experiments.batch.layout import CARD, STORIES_DATA, STORIES_TABLES
 from sim.experiments.batch.render import rules_warning
 from sim.experiments.batch.request import FORMAT, json_text
-from sim.experiments.batch.result_folders.claims import claim_folder, locked, replacing_results
+from sim.experiments.batch.result_folders.claims import claim_folder, replacing_results
 from sim.experiments.batch.result_folders.kinds import COMPARISON, note_results_as_input
 from sim.experiments.batch.serialisation import as_data
 from sim.experiments.comparison.batches import ComparedBatches
@@ -116,7 +116,7 @@ def run_comparison(
 ) -> ComparisonResult | None:
     """Simulate what is missing and write the comparison into `out`. Return None if only a partition was asked for.
 
-    With `makes_room`, the finished results of a different request are first moved aside.
+    With `makes_room` or `way.fresh`, the finished results of a different request are first moved aside.
 
     Raises:
         OptionError: The options contradict each other, or an outcome is unknown.
@@ -124,6 +124,7 @@ def run_comparison(
         BatchError: A folder holds other results, is in use or cannot be written, or the cluster failed.
         Interrupted: The user stopped the comparison. Finished runs are saved.
     """
+    makes_room = makes_room or way.makes_room(out)
     question = tuple(dict.fromkeys(request.outcomes))
     if finished := _finished_folders(request):
         if way.shard or request.options != RunOptions(request.options.runs, request.options.seed):
@@ -132,7 +133,7 @@ def run_comparison(
         for folder in finished.values():
             note_results_as_input(folder)
         if makes_room:
-            make_room_for_folders(out, finished, display)
+            make_room_for_folders(out, finished, display, way.fresh)
         claim_folder(out, COMPARISON, way.fresh)
         return finish_comparison(out, finished, {}, range(0), request.factorial, display, question)
     batches = _planned(request, display)
@@ -140,7 +141,7 @@ def run_comparison(
     question = with_state_ids(question, starts.values()) or _authors_question(batches.values())
     _check_question(question, [*starts.values()], *_outcomes_of_scenarios([*starts.values()]))
     if makes_room:
-        make_room_for_comparison(out, {name: batch.request for name, batch in batches.items()}, display)
+        make_room_for_comparison(out, {name: batch.request for name, batch in batches.items()}, display, way.fresh)
     if run_batches(batches, out, request.partings, request.factorial, display, way, question) is None:
         return None
     seeds = range(request.options.seed, request.options.seed + min(request.options.runs, request.partings))
@@ -224,7 +225,7 @@ def run_batches(
     question: Sequence[str] = (),
 ) -> list[dict[str, Any]] | None:
     """Simulate each batch into its subfolder of `out` and return the summaries, or None for a partition."""
-    claim_folder(out, COMPARISON, way.fresh)
+    claim_folder(out, COMPARISON, way.fresh, holds=way.shard is None)
     with connected(way) as ready:
         if way.shard is None:
             return [run_batch(*batch, out / name, display, ready) for name, batch in batches.items()]
@@ -271,7 +272,7 @@ def finish_comparison(
         display.count(done, len(seeds), "seeds compared day by day")
         return True
 
-    with locked(out), replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
+    with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
         comparison = compare_folders(out, folders, derived, question)
         for warning in filter(None, (*(rules_warning(comparison, name) for name in folders), period_warning(folders))):
             display.warn(f"warning: {warning}")

@@ -36,7 +36,7 @@ class ExecutionOptions(NamedTuple):
     chunk: int | None = None
     """Runs per work chunk of a batch; chosen from the measured speed if None."""
     fresh: bool = False
-    """Whether results produced with other settings may be overwritten."""
+    """Whether results produced with other settings are moved aside in any folder."""
     workers: "Workers | None" = None
     """A connected cluster to use instead of local threads."""
     cluster: str | None = None
@@ -46,7 +46,7 @@ class ExecutionOptions(NamedTuple):
 
     def makes_room(self, out: Path | None) -> bool:
         """Return whether other results are moved aside, given the option `--out`. Partitions share their folder on purpose."""
-        return out is None and not self.fresh and self.shard is None
+        return (out is None or self.fresh) and self.shard is None
 
 
 @dataclass(frozen=True)

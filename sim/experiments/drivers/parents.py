@@ -10,14 +10,15 @@ from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.files import file_digest
 from sim.experiments.batch.layout import AGAINST_PARENT, CARD
 from sim.experiments.batch.request import FORMAT, json_text
+from sim.experiments.batch.result_folders.claims import RESULTS
 from sim.experiments.comparison.batch_answer import stored_comparison
 from sim.experiments.drivers.agents import Agents, with_agents
 from sim.experiments.drivers.batches import PlannedBatch
 from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.parent_start import parent_start
 from sim.scenario.start import Start
-from sim.utils.atomic_files import write_atomically
 from sim.utils.input_warnings import InputWarning
+from sim.utils.own_files import keeping_edits, write_output
 
 FEWEST_PAIRS, MOST_PAIRS, RUNS_A_PAIR = 100, 500, 10
 """A hundred pairs show a change of about 15 points. A pair costs three runs, and all chronicles are kept in memory."""
@@ -60,16 +61,21 @@ def compare_batch_with_parent(
         inputs = _digest(start, batch.start)
         if earlier and earlier.get("inputs") == inputs:
             return
-        (folder / AGAINST_PARENT).unlink(missing_ok=True)
+        _remove_comparison(folder)
         if may_run:
             stored = compare_with_parent(parent, batch.start, folder, summary, pairs)
             content = {"format": FORMAT, "card": file_digest(folder / CARD), "inputs": inputs, **stored}
-            write_atomically(folder / AGAINST_PARENT, json_text(content).encode())
+            write_output(folder / AGAINST_PARENT, json_text(content).encode(), RESULTS)
     except Exception as error:  # whatever the parent or the user's agents raise, the results are complete and must be shown
         with suppress(OSError):
-            (folder / AGAINST_PARENT).unlink(missing_ok=True)
+            _remove_comparison(folder)
         cause = str(error).strip().partition("\n")[0] or type(error).__name__
         display.warn(f"warning: the answer does not say what the change causes, because {name} could not be run: {cause}")
+
+
+def _remove_comparison(folder: Path) -> None:
+    with keeping_edits(folder / AGAINST_PARENT, RESULTS):
+        (folder / AGAINST_PARENT).unlink(missing_ok=True)
 
 
 def _digest(parent: Start, variant: Start) -> str:

@@ -6,11 +6,12 @@ from pathlib import Path
 from sim.experiments.batch.layout import REPORT
 from sim.experiments.batch.result_folders.claims import record_exports
 from sim.experiments.batch.result_folders.kinds import note_results_as_input
+from sim.experiments.batch.result_folders.own_page import is_own_page
 from sim.experiments.formatting.tables import as_csv, as_latex
 from sim.experiments.pages.exports import file_name, with_released_headings, write_rows
 from sim.experiments.pages.figures import write_figures
 from sim.experiments.pages.report import drawings_of, page, tables_of
-from sim.utils.atomic_files import write_atomically
+from sim.utils.own_files import remember, write_output
 
 
 def write_report(
@@ -28,12 +29,14 @@ def write_report(
     `language` is that of the story of a what-if or a comparison.
 
     Raises:
-        BatchError: The folder holds no finished results, or the packages for figures are missing.
+        BatchError: The folder holds no finished results or is in use, or the packages for figures are missing.
         OSError: A file cannot be written.
     """
     note_results_as_input(folder)
     target = out or folder / REPORT
-    write_atomically(target, page(folder, language).encode())
+    if is_own_page(target):
+        remember(target, "report")
+    write_output(target, page(folder, language).encode(), "report")
     record_exports(folder, [target])
     note(f"{target}: open it in a browser")
     if tables is not None:
@@ -43,7 +46,7 @@ def write_report(
             for ending, text in ((".csv", as_csv(with_released_headings(block))), (".tex", as_latex(block))):
                 files[tables / f"{name}{file_name(block)}{ending}"] = text
         for file, text in files.items():
-            write_atomically(file, text.encode())
+            write_output(file, text.encode(), "report")
         record_exports(folder, files)
         note(f"{tables}: every table as CSV and LaTeX")
     if figures is not None:

@@ -11,6 +11,7 @@ from sim.experiments.batch.crisis_outcomes import crisis_outcomes
 from sim.experiments.batch.earlier_results import moved_notice
 from sim.experiments.batch.limits import MOST_POINTS
 from sim.experiments.batch.request import FORMAT, json_text
+from sim.experiments.batch.result_folders.claims import RESULTS
 from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.experiments.comparison.outcome_names import NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome
 from sim.experiments.drivers.agents import Agents, with_agents
@@ -35,7 +36,7 @@ from sim.experiments.sweep.runner import OPTIONS, Sweep, SweepPlan
 from sim.scenario.build import Start
 from sim.scenario.models.schema import Scenario
 from sim.scenario.record.late_start import build_at_start
-from sim.utils.atomic_files import write_atomically
+from sim.utils.own_files import write_output
 
 
 @dataclass(frozen=True)
@@ -145,7 +146,7 @@ def open_sweep(planned: PlannedSweep, folder: Path, display: Display, fresh: boo
     sweep.open(fresh)
     if sweep.earlier is not None:
         display.warn(moved_notice(folder, sweep.earlier))
-    write_atomically(folder / OPTIONS, json_text(planned.options).encode())
+    write_output(folder / OPTIONS, json_text(planned.options).encode(), RESULTS)
     return sweep
 
 

@@ -9,6 +9,7 @@ from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import open_sink
 from sim.experiments.batch.parquet import column_names, scan_table
 from sim.experiments.formatting.tables import FORMULA, Block, spreadsheet_cell
+from sim.utils.own_files import keeping_edits
 
 # File names follow the titles that these tables had when they were released.
 RELEASED_NAMES = {
@@ -67,7 +68,7 @@ def write_rows(folder: Path, target: Path) -> list[str]:
         truths = pl.selectors.boolean().cast(pl.String).str.to_uppercase()
         text = pl.col(pl.String)
         texts = pl.when(text.str.contains(FORMULA)).then("'" + text).otherwise(text).name.keep()
-        with open_sink(target / name) as sink:
+        with keeping_edits(target / name, "report"), open_sink(target / name) as sink:
             scan_table(table).with_columns(truths, texts).rename(headings).sink_csv(sink)
         written.append(name)
     if not written:

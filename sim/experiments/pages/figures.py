@@ -9,9 +9,9 @@ from xml.etree import ElementTree
 
 from sim.experiments.batch.errors import BatchError
 from sim.utils.asset_paths import asset
-from sim.utils.atomic_files import write_atomically
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.language import font_files
+from sim.utils.own_files import write_output
 
 LOOK = {
     "name": 'fill="#1d2327" font-weight="600"',
@@ -82,7 +82,7 @@ def write_figures(drawings: dict[str, str], folder: Path) -> list[str]:
     folder.mkdir(parents=True, exist_ok=True)
     for name, svg in documents.items():
         for ending, content in (("svg", svg.encode()), ("png", converter.to_png(svg)), ("pdf", converter.to_pdf(svg))):
-            write_atomically(folder / f"{name}.{ending}", content)
+            write_output(folder / f"{name}.{ending}", content, "report")
     missing = f"are not in {FONT}: the PDF shows boxes, and so does the PNG unless an installed font has them"
     _warn_about_letters(folder, documents, converter.lacks, missing)
     _warn_about_letters(folder, documents, _is_right_to_left, "run from right to left: the PDF shows them in the wrong order")

@@ -14,6 +14,7 @@ from sim.experiments.hindcast.scores import Panel, ReliabilityBin
 from sim.utils.atomic_files import rewrite_file, write_atomically
 from sim.utils.input_files import note_input
 from sim.utils.intervals import Estimate
+from sim.utils.own_files import write_output
 from sim.utils.text_layout import decode, encode_like
 
 BEGIN, END = "<!-- hindcast: what follows is written by `article4 hindcast --page` -->", "<!-- hindcast: end -->"
@@ -40,7 +41,7 @@ def write_page(page: Path, headline: str, blocks: Sequence[Block], panels: Seque
     told = f"\n\n{headline}\n\n![Reliability of the forecasts]({PICTURE})\n{tables}\n"
     rewrite_file(page, encode_like(original, f"{before}{BEGIN}{told}{END}{after}"))
     note_input(page)  # no other output may replace it
-    write_atomically(page.parent / PICTURE, picture(panels).encode())
+    write_output(page.parent / PICTURE, picture(panels).encode(), "hindcast")
 
 
 def save_hindcast(folder: Path, command: str, headline: str, blocks: Sequence[Block], panels: Sequence[Panel]) -> None:

@@ -25,21 +25,28 @@ from sim.experiments.batch.crisis_outcomes import crisis_outcomes
 from sim.experiments.batch.earlier_results import is_other_program
 from sim.experiments.batch.errors import BatchError, Interrupted
 from sim.experiments.batch.files import open_sink, write_error_message
-from sim.experiments.batch.layout import OWN_POINTS, SCENARIO_COPY, SWEEP_CARD, SWEEP_OPTIONS
+from sim.experiments.batch.layout import EARLIER, OWN_POINTS, SCENARIO_COPY, SWEEP_CARD, SWEEP_OPTIONS
 from sim.experiments.batch.metadata_reader import check_format
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.remote import Workers, call_remotely, identity
 from sim.experiments.batch.request import FORMAT, json_text
-from sim.experiments.batch.result_folders.claims import claim_folder, derived_files, move_to_earlier_results
+from sim.experiments.batch.result_folders.claims import (
+    RESULTS,
+    claim_folder,
+    derived_files,
+    move_to_earlier_results,
+    start_afresh,
+)
 from sim.experiments.batch.result_folders.kinds import SWEEP, SWEEP_FINDINGS
 from sim.experiments.batch.result_folders.request_differences import plain_differences
-from sim.experiments.batch.scenario_copy import remove_results, write_copy
+from sim.experiments.batch.scenario_copy import write_copy
 from sim.experiments.sweep.factors import Factor
 from sim.experiments.sweep.worker import Chunk, PointSimulator, simulate_remotely
 from sim.rules.compiler.sources import rules_digest
 from sim.rules.world.rng import SCHEME
 from sim.scenario.build import Start
 from sim.utils.atomic_files import write_atomically
+from sim.utils.own_files import write_output
 from sim.utils.user_code import AgentError
 
 PIECE = 64
@@ -160,10 +167,9 @@ class Sweep:
             if not replace:
                 check_format(before, self._folder)
                 lines = "".join(f"\n  {line}" for line in plain_differences(before, json.loads(json_text(card))))
-                remedy = "choose another folder (--out), or replace it (--fresh)"
+                remedy = f"choose another folder (--out), or move it to {EARLIER} (--fresh)"
                 raise BatchError(f"{self._folder} holds another sweep{':' * bool(lines)}{lines}\n{remedy}")
-            pieces = [f"{PIECES}/{piece.name}" for piece in (self._folder / PIECES).glob("*.parquet")]
-            remove_results(self._folder, (RUNS, POINTS, SWEPT, OPTIONS, *pieces, CARD))
+            start_afresh(self._folder, SWEEP)
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             write_atomically(self._folder / CARD, json_text(card).encode())
@@ -174,7 +180,7 @@ class Sweep:
                 copies[OWN_POINTS] = points.drop("point").write_csv().encode()
             write_copy(self._folder, copies)
             points.write_parquet(content)
-            write_atomically(self._folder / POINTS, content.getvalue())
+            write_output(self._folder / POINTS, content.getvalue(), RESULTS)
         except OSError as error:
             raise write_error_message(self._folder, error) from None
 

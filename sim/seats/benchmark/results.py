@@ -3,26 +3,25 @@
 import hashlib
 import json
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from filelock import FileLock, Timeout
 from pydantic import TypeAdapter, ValidationError
 
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.layout import EARLIER
-from sim.experiments.batch.result_folders.claims import claim_folder
+from sim.experiments.batch.lock import locked
+from sim.experiments.batch.result_folders.claims import RESULTS, claim_folder, start_afresh
 from sim.experiments.batch.result_folders.kinds import BENCHMARK
-from sim.game.storage.saves import ENDING
 from sim.seats.benchmark.errors import BenchmarkError
 from sim.seats.benchmark.suites import Case
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
-from sim.utils.file_locks import supports_locks
 from sim.utils.input_files import require_not_input
+from sim.utils.own_files import keeping_edits
 
-HEADER, GAMES, SUMMARY, SAVES, LOCK = "benchmark.json", "games.jsonl", "summary.json", "saves", ".lock"
+HEADER, GAMES, SUMMARY, SAVES = "benchmark.json", "games.jsonl", "summary.json", "saves"
 FORMAT = 1
 CACHED_GAMES = 10_000
 
@@ -120,38 +119,32 @@ class ResultFolder:
         """Create a folder or resume it, and lock it for the block.
 
         Args:
-            fresh: Delete the results that it holds.
+            fresh: Move the results that it holds to `earlier-results`.
 
         Raises:
             BenchmarkError: The folder is in use, or holds other files or results of other settings.
         """
-        try:
-            if BENCHMARK.read_marker(path) is not None or not (path / HEADER).exists() or fresh:  # `read` explains damage
-                claim_folder(path, BENCHMARK, fresh)
-        except BatchError as error:
-            raise BenchmarkError(str(error)) from None
-        require_not_input(path / HEADER)
-        path.mkdir(parents=True, exist_ok=True)
-        if not (path / HEADER).exists() and any(not one.name.startswith((".", HEADER, EARLIER)) for one in path.iterdir()):
-            raise BenchmarkError(f"{path} holds files but no {HEADER}; choose an empty folder with --out")
-        lock = FileLock(path / LOCK, timeout=0)
-        try:
-            if supports_locks(path):
-                lock.acquire()
-        except Timeout:
-            raise BenchmarkError(f"another benchmark is writing to {path}; wait for it or choose another --out") from None
-        try:
-            if fresh:
-                for file in (path / GAMES, path / SUMMARY, *(path / SAVES).glob(f"*{ENDING}")):
-                    file.unlink(missing_ok=True)
-            found = cls.read(path) if not fresh and (path / HEADER).exists() else cls(path, header, {})
+        with ExitStack() as guards:
+            try:
+                if BENCHMARK.read_marker(path) is not None or not (path / HEADER).exists() or fresh:  # `read` explains damage
+                    claim_folder(path, BENCHMARK, fresh)
+                guards.enter_context(locked(path))
+            except BatchError as error:
+                raise BenchmarkError(str(error)) from None
+            require_not_input(path / HEADER)
+            path.mkdir(parents=True, exist_ok=True)
+            if not (path / HEADER).exists() and any(not one.name.startswith((".", HEADER, EARLIER)) for one in path.iterdir()):
+                raise BenchmarkError(f"{path} holds files but no {HEADER}; choose an empty folder with --out")
+            if fresh and (path / HEADER).exists():
+                start_afresh(path, BENCHMARK)
+            found = cls.read(path) if (path / HEADER).exists() else cls(path, header, {})
             if found.games and (other := header.differences(found.header, ("agent", "masked", "suite", "rules", "scenario"))):
-                raise BenchmarkError(f"{path} holds other results ({other}); choose another --out, or delete them with --fresh")
+                remedy = f"choose another --out, or move them to {EARLIER} with --fresh"
+                raise BenchmarkError(f"{path} holds other results ({other}); {remedy}")
             found.header = header
             found.write(HEADER, asdict(header))
-            yield found
-        finally:
-            lock.release()
+            with keeping_edits(path / SUMMARY, RESULTS):
+                yield found
 
     def add(self, game: GameResult) -> None:
         """Record a finished game. The file is replaced atomically, so an interruption cannot damage it."""

@@ -1,19 +1,18 @@
 """Keep a folder to one kind of results, and never leave a report beside results that it does not describe.
 
-Only what a command derived unasked, its page and its comparison with the parent, is deleted with its results. Whatever else is
-in the way moves to a subfolder of `earlier-results`.
+Results are never deleted: they move to a subfolder of `earlier-results`, with all that was derived from them.
 """
 
 import itertools
 import json
 from collections.abc import Container, Generator, Iterable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import write_error_message
 from sim.experiments.batch.layout import AGAINST_PARENT, CARD, EARLIER, REPORT, REQUEST, SHARDS
-from sim.experiments.batch.lock import Lock
+from sim.experiments.batch.lock import hold_folder, locked
 from sim.experiments.batch.request import FORMAT
 from sim.experiments.batch.result_folders.kinds import (
     BATCH,
@@ -31,22 +30,28 @@ from sim.utils.archives import is_litter
 from sim.utils.atomic_files import write_atomically
 from sim.utils.input_files import OutputIsInputError, require_not_input
 from sim.utils.input_warnings import warn_about_input
+from sim.utils.own_files import is_own, keeping_edits
 
 EXPORTS = ".exports.json"
 """Lists the pages, tables, figures and archives that were written into a result folder."""
+RESULTS = "results"
+"""The kind of output of the files that a repeated command writes again; see `keeping_edits`."""
 
 
-def claim_folder(folder: Path, kind: ResultKind, fresh: bool | None) -> None:
+def claim_folder(folder: Path, kind: ResultKind, fresh: bool | None, holds: bool = True) -> None:
     """Make sure that a folder holds no results of another kind, and no file that those of `kind` would replace.
 
     Args:
         folder: The result folder. It need not exist.
         kind: The results to be written. If the folder holds such results already, the caller decides about them.
         fresh: Whether to set aside what is in the way. None for a command that has no `--fresh`.
+        holds: Whether to lock the folder until the command ends. Partitions share theirs.
 
     Raises:
-        BatchError: Something is in the way and `fresh` is not true, or it cannot be moved.
+        BatchError: Something is in the way and `fresh` is not true, or it cannot be moved, or the folder is in use.
     """
+    if holds:
+        hold_folder(folder)
     others = [other for other in KINDS if other is not kind and other.read_marker(folder) is not None]
     is_new = kind.read_marker(folder) is None
     unknown = [name for name in kind.names_in(folder) if is_new and not name.startswith(".")]
@@ -64,20 +69,26 @@ def claim_folder(folder: Path, kind: ResultKind, fresh: bool | None) -> None:
         raise write_error_message(Path(error.filename or folder), error) from None
 
 
+def start_afresh(folder: Path, kind: ResultKind) -> None:
+    """Set aside the results of a kind, as `--fresh` asks, and say where they are. Raises as `set_aside_results` does."""
+    warn_about_input(f"The earlier results in {folder} are now in {set_aside_results(folder, [kind])}.")
+
+
 def set_aside_results(folder: Path, kinds: Sequence[ResultKind], more: Sequence[str] = ()) -> Path:
     """Move results, `more` files and all that was derived from them to a new subfolder of `earlier-results`, and return it.
 
     Raises:
-        BatchError: A batch is still writing to the folder.
+        BatchError: Another command is using a batch of the comparison there.
         OSError: A file cannot be moved, or is an input of the running command.
     """
-    if BATCH in kinds and (folder / SHARDS).is_dir():
-        Lock(folder / SHARDS / "lock").release()
-    batches = compared_batches(folder) if COMPARISON in kinds else []
-    target = move_to_earlier_results(folder, _result_names(folder, kinds, more))
+    batches = [folder / name for name in compared_batches(folder)] if COMPARISON in kinds else []
+    with ExitStack() as locks:
+        for batch in batches:
+            locks.enter_context(locked(batch))
+        target = move_to_earlier_results(folder, _result_names(folder, kinds, more))
     for batch in batches:
         with suppress(OSError):  # it also holds something else
-            (folder / batch).rmdir()
+            batch.rmdir()
     return target
 
 
@@ -88,30 +99,25 @@ def _result_names(folder: Path, kinds: Sequence[ResultKind], more: Sequence[str]
     return [*names, *derived_files(folder), *more, *(name for kind in kinds for name in kind.names_in(folder))]
 
 
-def reason_to_stay(folder: Path, kinds: Sequence[ResultKind]) -> str:
-    """Return why the results of some kinds in a folder must not be moved unasked, as a clause; "" if they may be.
-
-    Raises:
-        BatchError: Another command is writing there.
-        OSError: The folder cannot be read.
-    """
-    for kind in kinds:
-        stored = (kind.read_marker(folder) or {}).get("format")
-        if isinstance(stored, int) and stored > FORMAT:
-            return "a later version of Article 4 wrote them"
+def reason_to_stay(folder: Path, kinds: Sequence[ResultKind], fresh: bool) -> str:
+    """Return why the results of some kinds in a folder must not be moved, as a clause; "" if they may be. Raises OSError."""
     names = _result_names(folder, kinds)
-    inner = (path for name in names for path in (folder / name).rglob(SHARDS))
-    under_way = [path for path in (folder / SHARDS, *folder.glob(f"*/{SHARDS}"), *inner) if path.is_dir()]
-    for shards in under_way:
-        Lock(shards / "lock").release()
-    is_unfinished = any((shards / REQUEST).exists() and not (shards.parent / CARD).exists() for shards in under_way)
-    if is_unfinished or (SWEEP in kinds and not (folder / SWEEP_FINDINGS).exists()):
-        return "they are unfinished; their own command resumes them"
     try:
         for name in names:
             require_not_input(folder / name)
     except OutputIsInputError as error:
         return f"this command reads {error.filename}"
+    if fresh:
+        return ""
+    for kind in kinds:
+        stored = (kind.read_marker(folder) or {}).get("format")
+        if isinstance(stored, int) and stored > FORMAT:
+            return "a later version of Article 4 wrote them"
+    inner = (path for name in names for path in (folder / name).rglob(SHARDS))
+    under_way = [path for path in (folder / SHARDS, *folder.glob(f"*/{SHARDS}"), *inner) if path.is_dir()]
+    is_unfinished = any((shards / REQUEST).exists() and not (shards.parent / CARD).exists() for shards in under_way)
+    if is_unfinished or (SWEEP in kinds and not (folder / SWEEP_FINDINGS).exists()):
+        return "they are unfinished; their own command resumes them"
     other = next(_other_files(folder, {folder / name for name in names}), None)
     return "" if other is None else f"{other} is not one of them"
 
@@ -122,30 +128,6 @@ def _other_files(folder: Path, results: Container[Path]) -> Iterator[Path]:
         if path in results or path.name in (EARLIER, HINDCAST) or path.name.startswith(".") or is_litter(path.name):
             continue
         yield from _other_files(path, results) if path.is_dir() and not path.is_symlink() else [path]
-
-
-@contextmanager
-def locked(folder: Path) -> Generator[None]:
-    """Hold a batch's lock on a folder that has no batch of its own, so that no other command moves or replaces its results.
-
-    Raises:
-        BatchError: Another command holds the lock, or the folder cannot be written.
-    """
-    existed = folder.exists()
-    try:
-        (folder / SHARDS).mkdir(parents=True, exist_ok=True)
-        lock = Lock(folder / SHARDS / "lock")
-    except OSError as error:
-        raise write_error_message(folder, error) from None
-    try:
-        yield
-    finally:
-        lock.release()
-        with suppress(OSError):
-            (folder / SHARDS / "lock").unlink()
-            (folder / SHARDS).rmdir()
-            if not existed:
-                folder.rmdir()  # fails unless the command wrote nothing
 
 
 def move_to_earlier_results(folder: Path, names: Sequence[str]) -> Path:
@@ -168,7 +150,7 @@ def set_aside_derived(folder: Path) -> None:
     _set_aside_parent(folder)
     if is_own_page(folder / REPORT):
         (folder / REPORT).unlink()
-    if _has_parent_runs(folder):
+    if is_own(folder / AGAINST_PARENT, RESULTS):
         (folder / AGAINST_PARENT).unlink()
     if names := derived_files(folder):
         paths = (folder / EARLIER / f"reports-{number}" for number in itertools.count(1))
@@ -182,9 +164,10 @@ def _set_aside_parent(folder: Path) -> None:
     folder = folder.resolve()
     parent = folder.parent
     if folder.name in compared_batches(parent):
-        names = [*derived_files(parent), *COMPARISON.names_in(parent)]
-        target = new_subfolder(parent, names)
-        move_files(parent, target, names)
+        with locked(parent):
+            names = [*derived_files(parent), *COMPARISON.names_in(parent)]
+            target = new_subfolder(parent, names)
+            move_files(parent, target, names)
         warn_about_input(f"{parent} held a comparison of the earlier results in {folder.name}. It is now in {target}.")
     elif COMPARISON.read_marker(parent) is not None and any(kind.read_marker(folder) for kind in KINDS):
         set_aside_derived(parent)  # its report also shows the sweeps below it
@@ -192,11 +175,14 @@ def _set_aside_parent(folder: Path) -> None:
 
 @contextmanager
 def replacing_results(folder: Path, names: Iterable[str]) -> Generator[None]:
-    """Set aside a folder's report and exports if the block changes one of these small files. Raises OSError."""
+    """Set aside a folder's report and exports if the block changes one of these small files, and keep edits. Raises OSError."""
     paths = [folder / name for name in names]
     before = [path.read_bytes() if path.is_file() else None for path in paths]
     try:
-        yield
+        with ExitStack() as guards:
+            for path in paths:
+                guards.enter_context(keeping_edits(path, RESULTS))
+            yield
     finally:
         if before != [path.read_bytes() if path.is_file() else None for path in paths]:
             set_aside_derived(folder)

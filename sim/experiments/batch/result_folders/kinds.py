@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from sim.experiments.batch.layout import CARD, FILES, REQUEST, SCENARIO_COPY, SHARDS
+from sim.experiments.batch.lock import hold_folder
 from sim.utils.input_files import note_input
 
 HINDCAST = "hindcast.json"
@@ -71,10 +72,16 @@ def compared_batches(folder: Path) -> list[str]:
 
 
 def note_results_as_input(folder: Path) -> None:
-    """Keep the running command from replacing the results in a folder and in its subfolders."""
+    """Keep the running command, and any other while it runs, from replacing the results in a folder and in its subfolders.
+
+    Raises:
+        BatchError: Another command is writing there.
+    """
+    hold_folder(folder, shared=True)
     note_input(folder / HINDCAST)
     for kind in KINDS:
         for marker in (*folder.glob(kind.marker), *folder.glob(f"*/{kind.marker}")):
+            hold_folder(marker.parent, shared=True)
             for path in (marker.parent / name for name in kind.names_in(marker.parent)):
                 for file in path.rglob("*") if path.is_dir() else [path]:
                     note_input(file)

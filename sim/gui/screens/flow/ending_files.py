@@ -8,11 +8,12 @@ import pygame
 
 from sim.game.article.timeline import timeline_of_game
 from sim.game.session import Game
-from sim.gui.article_file import write_article
+from sim.gui.article_file import ARTICLE, write_article
 from sim.gui.background import start_background_thread
 from sim.gui.i18n import translate
 from sim.gui.picture_file import save_picture
 from sim.gui.save_slots import save_folder
+from sim.utils.own_files import free_name, is_own
 
 if TYPE_CHECKING:
     from sim.gui.app import App
@@ -41,6 +42,7 @@ class EndingFiles:
         def write() -> None:
             try:
                 path = save_folder() / name
+                path = path if is_own(path, ARTICLE) else free_name(path)
                 write_article(timeline, path, self.app.settings.language)
             except OSError as error:
                 self.status = translate("The article could not be saved: {reason}", reason=error)
@@ -53,8 +55,8 @@ class EndingFiles:
         self.writer = start_background_thread(write, "article")
 
     def save_screenshot(self) -> None:
-        """Save a screenshot in the save folder."""
-        path = save_folder() / f"article-4-{self.game.setup.bookmark or self.game.scenario.id}-{self.game.today}.png"
+        """Save a screenshot in the save folder. Many games end on the same day, so none replaces another."""
+        path = free_name(save_folder() / f"article-4-{self.game.setup.bookmark or self.game.scenario.id}-{self.game.today}.png")
         try:
             save_picture(self.app.surface, path)
             self.status = translate("Saved as {file}", file=path)
