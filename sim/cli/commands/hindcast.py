@@ -162,11 +162,11 @@ def print_results(
     blocks: "Sequence[Block]", values: Any, as_json: bool, out: Path | None, forecasts: Mapping[str, Sequence[float]]
 ) -> None:
     """Print the results as tables or JSON, and write the forecasts if requested."""
-    from sim.utils.atomic_files import rewrite_file
     from sim.utils.escaping import as_json as json_text
+    from sim.utils.own_files import write_output
 
     if out is not None:
-        rewrite_file(out, (json_text(forecasts) + "\n").encode())
+        write_output(out, (json_text(forecasts) + "\n").encode(), "hindcast")
         print_notice(f"{out}: the probabilities of none, words, mission, aid and troops by id, {len(forecasts)} of them")
     if as_json:
         write_json(values, indent=2)
