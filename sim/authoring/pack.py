@@ -14,9 +14,9 @@ from sim.scenario.reader.discovery import MAIN_FILE, find, find_beside, find_par
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.zip_archive import DEEPEST, ENDING, LARGEST, MOST
 from sim.utils.archives import add, is_litter
-from sim.utils.atomic_files import rewrite_file
 from sim.utils.input_files import note_input
 from sim.utils.language.font_files import FOLDER, read_fonts
+from sim.utils.own_files import write_output
 
 
 class PackedWorld(NamedTuple):
@@ -99,5 +99,5 @@ def pack_world(world: str, out: Path | None) -> PackedWorld:
         for name, path in sorted(files.items()):
             note_input(path)
             add(archive, name, path.read_bytes())
-    rewrite_file(target, content.getvalue())
+    write_output(target, content.getvalue(), "packed scenario")
     return PackedWorld(target, scenario.title.get("en", scenario.id), tuple(sorted(files)))

@@ -46,6 +46,7 @@ from sim.scenario.record.replay_record import as_recorded
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, add, add_file, content_entries, is_litter, member_chunks
 from sim.utils.atomic_files import open_atomically
 from sim.utils.input_files import note_input
+from sim.utils.own_files import keeping_edits
 
 Card = Mapping[str, Any]
 RecordFinder = Callable[[str], Path | None]
@@ -161,7 +162,7 @@ def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: Reco
         note_input(path)
     check_totals(archive, len(files), sum(path.stat().st_size for path in files))
     try:
-        with open_atomically(archive) as content:
+        with keeping_edits(archive, "archive"), open_atomically(archive) as content:
             with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as target:
                 add(target, README, _readme(folder, cards, sweeps, origins).encode())
                 add(target, MANIFEST, json_text({"format": FORMAT, "scenarios": origins}).encode())

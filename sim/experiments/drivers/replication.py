@@ -26,6 +26,7 @@ from sim.experiments.batch.agent_records import as_unpacked, source_folder, stor
 from sim.experiments.batch.commands import analysis_options, worlds_in
 from sim.experiments.batch.metadata_reader import has_current_rules, read_json, rules_label
 from sim.experiments.batch.request import differences
+from sim.experiments.batch.result_folders.kinds import note_results_as_input
 from sim.experiments.comparison.differences import COMPARISON_DATA
 from sim.experiments.drivers.agents import Agents, matching, with_agents
 from sim.experiments.drivers.batches import load_scenario, plan_again, run_batch
@@ -38,11 +39,13 @@ from sim.experiments.sweep.runner import OPTIONS
 from sim.scenario.build import Start
 from sim.scenario.record.late_start import build_at_start, record_beside
 from sim.utils.atomic_files import write_atomically
+from sim.utils.input_files import protecting_inputs
 
 
 def pack(folder: Path, target: Path | None, worlds: Mapping[str, str], display: Display) -> Path:
     """Write the archive of a result folder, by default as FOLDER.zip, and return its path. Raises as `archive.pack` does."""
     target = target or folder.resolve().with_suffix(".zip")
+    note_results_as_input(folder)  # locks it before anything is read
     origins = archive.pack(folder, target, worlds, record_beside)
     for name, origin in origins.items():
         if origin in NOTES:
@@ -71,7 +74,7 @@ def unpack(file: Path, folder: Path, verify: bool, display: Display, way: Execut
             write_atomically(folder / source_folder(record) / name, text.encode(errors="replace"))
     if not verify:
         return []
-    with tempfile.TemporaryDirectory(prefix="article4-") as temporary:
+    with tempfile.TemporaryDirectory(prefix="article4-") as temporary, protecting_inputs():  # unlocks it for its removal
         check = _Verification(Path(temporary), display, way, agents, folder)
         for batch in batches:
             check.batch(batch)
