@@ -50,7 +50,7 @@ def run_benchmark(
         against: Baselines by name, and result folders of other agents.
         jobs: The number of processes. It does not affect the results of an agent that is itself reproducible.
         move_seconds: The time limit for one move, or None.
-        fresh: Delete the results that `out` holds.
+        fresh: Move the results that `out` holds to its subfolder `earlier-results`.
         keep_games: Keep finished games although the agent's source has changed since.
         progress: Is called after each game.
 
@@ -71,8 +71,8 @@ def run_benchmark(
     with ResultFolder.opened(Path(out), header, fresh) as folder:
         if not keep_games and any(one.source != player.digest for one in folder.games.values()):
             raise BenchmarkError(
-                f"{player.name} has been edited since it played the games in {out}; choose another --out, play them again with "
-                "--fresh, or add to them with --keep-games"
+                f"{player.name} has been edited since it played the games in {out}; choose another --out, move them to "
+                "earlier-results with --fresh, or add to them with --keep-games"
             )
         saves = folder.path / SAVES
         tasks = [Task(player, case, masked, move_seconds, saves) for case in cases if case.key not in folder.games]
