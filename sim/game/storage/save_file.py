@@ -221,6 +221,10 @@ def write_file(path: Path, data: bytes) -> None:
     """Write bytes to a file atomically. Raises SaveError, and an existing file is then unchanged."""
     try:
         path.parent.mkdir(parents=True, exist_ok=True)
+        if path.is_file():
+            with path.open("rb") as old:
+                if not MAGIC.startswith(old.read(len(MAGIC))):
+                    raise SaveError(f"the game was not saved to {path.name}: that file is not a saved game; choose another name")
         write_atomically(path, data)
     except OSError as error:
         cause = error.strerror or error
