@@ -19,7 +19,7 @@ class Command(NamedTuple):
 
     inputs: dict[Identity, str]
     locks: dict[str, Any]
-    """Its locks on folders, by real path. They are closed at the end."""
+    """Its locks on folders, by real path. They are released at the end."""
 
 
 _command: ContextVar[Command | None] = ContextVar("command", default=None)
@@ -40,7 +40,7 @@ def protecting_inputs() -> Generator[None]:
     finally:
         _command.reset(token)
         for lock in reversed(command.locks.values()):
-            lock.close()
+            lock.release()
 
 
 def note_input(path: str | os.PathLike[str]) -> None:

@@ -104,7 +104,7 @@ def test_a_link_to_an_input_is_that_input(link, capsys):
 def test_the_python_functions_protect_their_inputs_only_while_they_run():
     with pytest.raises(OSError, match="reads this file"):
         lab.report("batch", out="batch/summary.json")
-    with pytest.warns(UserWarning, match="report or exports"):
+    with pytest.warns(UserWarning, match="earlier results in batch are now in"):
         assert len(lab.batch("pact", runs=3, jobs=1, out="batch", fresh=True).runs) == 3
 
 

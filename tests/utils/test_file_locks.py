@@ -42,6 +42,6 @@ def test_a_lock_file_left_by_another_machine_is_ignored_without_flock(number, tm
     assert not supports_locks(tmp_path)
     assert start_building(tmp_path / "program").wait(10)
     assert [*tmp_path.iterdir()] == [left]
-    folder_lock = Lock(left)
+    folder_lock = Lock(tmp_path)
     folder_lock.release()
     assert not folder_lock.is_held

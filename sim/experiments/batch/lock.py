@@ -3,7 +3,7 @@
 import os
 import time
 from collections.abc import Generator
-from contextlib import closing, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from sim.experiments.batch.errors import BatchError
@@ -16,6 +16,8 @@ TRIES = 20
 """Attempts to lock a file that was just removed. Limited, because a network share may change inode numbers on every stat."""
 PAUSE = 0.01
 """Seconds between attempts. A reader that leaves excludes the others for a moment."""
+MOST_HELD = 100
+"""Further folders of a command are only checked, because a process may have as few as 256 open files."""
 
 
 class Lock:
@@ -63,7 +65,7 @@ class Lock:
             return os.open(self._file, os.O_RDONLY)
         return None
 
-    def close(self) -> None:
+    def release(self) -> None:
         """Release the lock."""
         if self._handle is None:
             return
@@ -88,8 +90,12 @@ def hold_folder(folder: Path, shared: bool = False) -> None:
     if (held := _held(folder)) is not None:
         if shared or not held.shared:
             return
-        held.close()
-    command.locks[os.path.realpath(folder)] = Lock(folder, shared)
+        held.release()
+    lock = Lock(folder, shared)
+    if held is not None or len(command.locks) < MOST_HELD:
+        command.locks[os.path.realpath(folder)] = lock
+    else:
+        lock.release()
 
 
 @contextmanager
@@ -99,9 +105,12 @@ def locked(folder: Path) -> Generator[Lock]:
         hold_folder(folder)
     if (held := _held(folder)) is not None:
         yield held
-    else:
-        with closing(Lock(folder)) as lock:
-            yield lock
+        return
+    lock = Lock(folder)
+    try:
+        yield lock
+    finally:
+        lock.release()
 
 
 def _held(folder: Path) -> Lock | None:

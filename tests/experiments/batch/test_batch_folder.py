@@ -154,8 +154,10 @@ def test_a_damaged_result_is_noticed_and_done_again(tmp_path, reference, name):
     perform(start_of(MINIMAL), tmp_path, RUNS)
     (tmp_path / name).write_bytes((tmp_path / name).read_bytes()[:-1])
     assert Folder(tmp_path, request_for(start_of(MINIMAL), RUNS)).finished() is None
-    perform(start_of(MINIMAL), tmp_path, RUNS)
-    assert digests(tmp_path) == reference
+    changed = digests(tmp_path)[name]
+    with pytest.warns(UserWarning, match="was edited"):
+        perform(start_of(MINIMAL), tmp_path, RUNS)
+    assert digests(tmp_path) == {**reference, f"earlier-results/files-1/{name}": changed}
 
 
 def test_another_request_is_refused_with_what_differs(tmp_path):
@@ -181,13 +183,15 @@ def test_an_unfinished_batch_is_as_safe_from_another_request(tmp_path, monkeypat
     assert digests(tmp_path) == reference
 
 
-def test_replacing_removes_only_what_batches_write(tmp_path):
+def test_replacing_moves_only_what_batches_write(tmp_path):
     perform(start_of(MINIMAL), tmp_path, 2, series=True)
     (tmp_path / "notes.txt").write_text("mine", encoding="utf-8")
     folder = Folder(tmp_path, request_for(start_of(MINIMAL), 3))
-    folder.open(replace=True)
+    with pytest.warns(UserWarning, match="are now in"):
+        folder.open(replace=True)
     folder.close()
-    assert sorted(path.name for path in tmp_path.iterdir()) == [SHARDS, "notes.txt", SCENARIO_COPY]
+    assert sorted(path.name for path in tmp_path.iterdir()) == [SHARDS, "earlier-results", "notes.txt", SCENARIO_COPY]
+    assert (tmp_path / "earlier-results/1/series.parquet").exists()
 
 
 def test_replacing_does_not_throw_away_what_the_same_request_has_finished(tmp_path, monkeypatch):
@@ -237,12 +241,11 @@ def test_two_batches_never_share_a_folder(tmp_path):
         "import sys\nfrom pathlib import Path\nfrom sim.experiments.batch.lock import Lock\n"
         "lock = Lock(Path(sys.argv[1]))\nprint('held', flush=True)\nsys.stdin.read()\n"
     )
-    (tmp_path / SHARDS).mkdir()
-    arguments = [sys.executable, "-c", holder, str(tmp_path / SHARDS / "lock")]
+    arguments = [sys.executable, "-c", holder, str(tmp_path)]
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
     with subprocess.Popen(arguments, **pipes, **surroundings()) as other:
         assert other.stdout.readline() == "held\n"
-        with pytest.raises(BatchError, match="another batch is currently writing"):
+        with pytest.raises(BatchError, match="another command is currently using"):
             Folder(tmp_path, request_for(start_of(MINIMAL), 2)).open(replace=False)
         other.kill()  # the lock goes with the process that holds it
         other.wait()

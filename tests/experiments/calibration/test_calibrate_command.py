@@ -101,7 +101,7 @@ def test_a_calibration_goes_on_where_it_was(tmp_path):
     assert told[0, :, 0].tolist() == rows.tolist()
     assert calls[2] == calls[3] == [8.0, 9.0, 10.0, 11.0]
     for parameters, other in ((rows, checkpoint.CalibrationOptions(16, 5, 1, 1)), (rows + 1.0, options)):
-        with pytest.raises(BatchError, match="use --fresh"):
+        with pytest.raises(BatchError, match=r"earlier-results \(--fresh\)"):
             checkpoint.CalibrationStore(tmp_path, [subject], parameters, other, fresh=False)
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from sim.cli.app import run_command_line
-from sim.experiments.batch.result_folders.claims import locked
+from sim.experiments.batch.lock import locked
 from sim.experiments.batch.result_folders.own_page import is_own_page
 
 pytestmark = pytest.mark.extended
@@ -104,7 +104,7 @@ def test_a_named_folder_is_refused_in_plain_words_and_so_is_one_with_the_users_f
     Path(folder, "notes.txt").touch()
     assert is_refused_and_left(command, folder, "notes.txt is not one of them", capsys)
     assert run(f"{command} --fresh") == 0
-    assert not [*Path(folder).glob("earlier-results/*/**/runs.parquet")]
+    assert [*Path(folder).glob("earlier-results/1/**/runs.parquet")] and Path(folder, "notes.txt").exists()
 
 
 def test_unfinished_results_stay(capsys):
@@ -121,5 +121,5 @@ def test_results_in_use_or_read_by_the_command_stay(capsys):
     assert run(BATCH) == run(COMPARE) == 0
     edit(0.5)
     with locked(Path("compared")):
-        assert is_refused_and_left(COMPARE, "compared", "currently writing", capsys)
+        assert is_refused_and_left(COMPARE, "compared", "currently using", capsys)
     assert is_refused_and_left("batch out/scenario-used --runs 3", "out", "this command reads", capsys)

@@ -155,7 +155,7 @@ def test_results_of_other_rules_are_not_resumed_compared_or_taken_from_the_cache
 def test_folders_that_are_foreign_damaged_or_in_use_are_refused(agents, copied, tmp_path):
     with pytest.raises(BenchmarkError, match=f"holds files but no {HEADER}"):
         run_benchmark("autopilot", tmp_path, fresh=True)
-    with ResultFolder.opened(copied, ResultFolder.read(copied).header), pytest.raises(BenchmarkError, match="another benchmark"):
+    with ResultFolder.opened(copied, ResultFolder.read(copied).header), pytest.raises(BenchmarkError, match="another command"):
         run_benchmark(f"{agents}:passes", copied)
     with (copied / GAMES).open("a") as file:
         file.write('{"game": ')

@@ -162,12 +162,12 @@ def test_a_page_is_replaced_only_while_it_is_the_commands_own(capsys):
     page = OUT / "report.html"
     for runs in (2, 3):
         screen(capsys, "batch", "tutorial", "--runs", runs, "--fresh")
-    assert "3 runs" in page_text(OUT) and not (OUT / "earlier-results").exists()
+    assert "3 runs" in page_text(OUT) and "2 runs" in page_text(OUT / "earlier-results/1")
     page.write_bytes(edited := page.read_bytes().replace(b"<main>", b"<main>My note"))
     screen(capsys, "batch", "tutorial", "--runs", 3)
     assert page.read_bytes() == edited
     screen(capsys, "batch", "tutorial", "--runs", 4, "--fresh")
-    assert [one.read_bytes() for one in OUT.glob("earlier-results/*/report.html")] == [edited] and "4 runs" in page_text(OUT)
+    assert (OUT / "earlier-results/2/report.html").read_bytes() == edited and "4 runs" in page_text(OUT)
 
 
 @pytest.mark.parametrize("obstacle", ["file", "folder", "full disk"])
