@@ -66,7 +66,7 @@ def test_no_parent_is_run_unasked_and_the_results_are_the_same(capsys):
     assert "against" in screen(capsys, "batch", file, "--runs", 4)
     assert (OUT / "card.json").read_bytes() == Path("plain/card.json").read_bytes()
     screen(capsys, "batch", "tutorial", "--runs", 4, "--fresh")
-    assert not [*OUT.rglob("against-parent.json")]
+    assert [*OUT.rglob("against-parent.json")] == [OUT / "earlier-results/1/against-parent.json"]
 
 
 def test_a_parent_that_fails_costs_no_results(capsys, monkeypatch):

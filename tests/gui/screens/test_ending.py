@@ -106,6 +106,13 @@ def test_the_ending_writes_the_article_beside_the_saves(stage, tmp_path, monkeyp
         ending.files.open_article()
         ending.wait()
     assert opened == [page.as_uri()]
+    page.write_text("edited", encoding="utf-8")
+    ending.files.open_article()
+    ending.wait()
+    assert page.read_text(encoding="utf-8") == "edited" and ending.files.status == f"Saved as {page.with_stem(page.stem + '-2')}"
+    for _ in range(2):
+        ending.files.save_screenshot()
+    assert len([*page.parent.glob("*.png")]) == 2
     monkeypatch.setenv("ARTICLE4_HOME", str(page))
     stage.click("ending.article")
     ending.wait()
