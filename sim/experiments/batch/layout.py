@@ -1,6 +1,7 @@
 """Names of the files and subfolders in a result folder."""
 
 from sim.scenario.origin_note import FOLDER
+from sim.utils.own_files import EARLIER as EARLIER
 
 CARD, TIMING, SUMMARY, FINDINGS, YEARS = "card.json", "timing.json", "summary.md", "summary.json", "years.parquet"
 DRAWS = "draws.parquet"
@@ -22,5 +23,3 @@ SHARDS = ".shards"
 REQUEST, LABELS = "request.json", "labels.json"
 SCENARIO_COPY = FOLDER
 """Holds the scenario as it was simulated. A subfolder, so that `--out .` cannot replace the user's own scenario.yaml."""
-EARLIER = "earlier-results"
-"""Holds the results that newer ones have displaced, in one subfolder for each result."""
