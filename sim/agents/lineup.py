@@ -62,7 +62,7 @@ class Lineup:
         return texts
 
     def records(self) -> tuple[dict[str, Any], ...]:
-        """Return what results record of each class (`sim.experiments.batch.agent_records`).
+        """Return the whole record of each class. Results hold a part of it (`sim.experiments.batch.agent_privacy`).
 
         Raises UserCodeError for too long a source.
         """
@@ -118,17 +118,21 @@ def _portable(own: type[State]) -> Any:
 
 
 def record_of(own: type[State]) -> dict[str, Any]:
-    """Return a class's name, source and settings, with a digest of them. Raises UserCodeError for too long a source."""
+    """Return a class's name, source and settings, with a digest of them. The source that defines the class comes first.
+
+    Raises UserCodeError for too long a source.
+    """
     sources: dict[str, str] = {}
     settings: dict[str, str] = {}
     for base in _bases(own):
         sources |= sources_of(base) or {NO_FILE: _methods_source(base) + sources.get(NO_FILE, "")}
         settings = Settings().of_class(base) | settings
-    if sum(map(len, sources.values())) > MOST_SOURCE:
-        problem = f"the files of {own.__name__} ({', '.join(sources)}) have over {MOST_SOURCE:,} characters"
-        raise UserCodeError(f"{problem}; give the class a file of its own, and put large modules in a package")
     digest = hashlib.sha256(json.dumps([own.__name__, [*sources.values()], settings], sort_keys=True).encode()).hexdigest()
     name = f"{next(iter(sources), 'sim.model')}:{own.__name__}"
+    if own.__module__ == "__main__":  # the rest of a script is no part of the agent, and has the user's paths
+        sources = {NO_FILE: sources.get(NO_FILE) or _methods_source(own)} | sources
+    if len(next(iter(sources.values()), "")) > MOST_SOURCE:
+        raise UserCodeError(f"the file of {name} has over {MOST_SOURCE:,} characters; give the class a file of its own")
     return {"name": name, "sha256": digest, "settings": settings, "sources": sources}
 
 

@@ -1,7 +1,9 @@
 """Pack a scenario into a single file for sharing."""
 
 import io
+import re
 import zipfile
+from collections.abc import Iterable
 from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
@@ -10,21 +12,23 @@ from sim.scenario.load import ExaminedScenario, examine
 from sim.scenario.merging.extends import folders_of
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import catalogue_file
-from sim.scenario.reader.discovery import MAIN_FILE, find, find_beside, find_parent, find_shipped, scenario_folder
+from sim.scenario.reader.discovery import ENDINGS, MAIN_FILE, find, find_beside, find_parent, find_shipped, scenario_folder
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.zip_archive import DEEPEST, ENDING, LARGEST, MOST
-from sim.utils.archives import add, is_litter
+from sim.scenario.record.late_start import RECORD
+from sim.utils.archives import add, left_out
 from sim.utils.atomic_files import rewrite_file
 from sim.utils.input_files import note_input
 from sim.utils.language.font_files import FOLDER, read_fonts
 
 
 class PackedWorld(NamedTuple):
-    """The archive that was written, the scenario's title and the files that it contains."""
+    """The archive that was written, the scenario's title, the files that it contains and the others in the scenario's folder."""
 
     file: Path
     title: str
     files: tuple[str, ...]
+    left: tuple[str, ...] = ()
 
 
 def texts_of(examined: ExaminedScenario, main: Path) -> dict[Path, Path]:
@@ -75,8 +79,8 @@ def _files_to_pack(examined: ExaminedScenario, main: Path) -> dict[str, Path]:
             if catalogue.file.name in files:
                 files[catalogue_file(Path(MAIN_FILE), catalogue.language).as_posix()] = files.pop(catalogue.file.name)
     else:
-        more = [main.parent / "README.md", *sorted((main.parent / "record").glob("*.yaml"))]
-        files |= {path.relative_to(main.parent).as_posix(): path for path in more if path.is_file() and not is_litter(path.name)}
+        more = [main.parent / "README.md", main.parent / RECORD]
+        files |= {path.relative_to(main.parent).as_posix(): path for path in more if path.is_file()}
     return files | _installed_parents(main)
 
 
@@ -85,7 +89,9 @@ def pack_world(world: str, out: Path | None) -> PackedWorld:
     examined = examine(world)
     if examined.loaded is None:
         raise ScenarioError(examined.faults)
-    files = _files_to_pack(examined, find(world).resolve())
+    main = find(world).resolve()
+    files = _files_to_pack(examined, main)
+    _refuse_whole_paths(files.values(), main.parent)
     is_deep = any(name.count("/") >= DEEPEST for name in files)
     if is_deep or len(files) > MOST or sum(path.stat().st_size for path in files.values()) > LARGEST:
         message = f"{world} exceeds an archive's limits: {LARGEST // 10**6} MB, {MOST} files and {DEEPEST - 1} nested folders"
@@ -94,10 +100,24 @@ def pack_world(world: str, out: Path | None) -> PackedWorld:
         )
     scenario = examined.loaded.scenario
     target = out or Path(f"{scenario.id}{ENDING}")
+    # A what-if without an id or a title is named after its file or folder, so it needs a folder of that name.
+    is_named = {"id", "title"} <= read(main).data.keys()
+    top = "" if is_named else f"{main.parent.name if main.name == MAIN_FILE else main.stem}/"
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, path in sorted(files.items()):
             note_input(path)
-            add(archive, name, path.read_bytes())
+            add(archive, top + name, path.read_bytes())
     rewrite_file(target, content.getvalue())
-    return PackedWorld(target, scenario.title.get("en", scenario.id), tuple(sorted(files)))
+    left = left_out(main.parent, [target, *files.values()]) if main.name == MAIN_FILE else []
+    return PackedWorld(target, scenario.title.get("en", scenario.id), tuple(sorted(files)), tuple(left))
+
+
+def _refuse_whole_paths(files: Iterable[Path], folder: Path) -> None:
+    """Raise ScenarioError if a scenario names one of its files by a whole path, which no recipient could open."""
+    whole = re.compile(r"(?<![\w./-])" + r"[/\\]+".join(map(re.escape, [*folder.as_posix().split("/"), ""])))
+    for file in (file for file in files if file.suffix in ENDINGS):
+        for number, line in enumerate(file.read_text(encoding="utf-8", errors="replace").splitlines(), 1):
+            if whole.search(line.partition("#")[0]):
+                message = f"{file.name}, line {number}, has a whole path, which shows your folders and opens on no other machine"
+                raise ScenarioError([Diagnostic("error", "bad-include", None, message, f"write the path without {folder}")])

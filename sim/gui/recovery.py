@@ -1,5 +1,6 @@
 """Save the game after an unexpected error in the window, and record the error for a bug report."""
 
+import re
 import sys
 import threading
 import traceback
@@ -20,6 +21,8 @@ from sim.utils.escaping import single_line
 SAVE_NAME = "recovery"
 """Such saves have a name of their own, because the game may be damaged and must not replace an autosave."""
 REPORT_NAME = "last-error.txt"
+FOLDERS = re.compile(r"""(?<=["'])(?:[A-Za-z]:)?[/\\][^"'\n]*[/\\]|(?<=\s)(?:[A-Za-z]:)?[/\\]\S*[/\\]""")
+"""The folders of a whole path. They may name the user, and the report is meant to be sent."""
 
 
 class Recovery(NamedTuple):
@@ -70,6 +73,7 @@ def write_verified_save(game: Game) -> Path:
 
 def write_report(details: str) -> Path | None:
     """Write a traceback beside the settings. Return the file, or None if it cannot be written."""
+    details = FOLDERS.sub("", details)
     try:
         home().mkdir(parents=True, exist_ok=True)
         write_atomically(home() / REPORT_NAME, f"Article 4 {__version__}\n{details}".encode(errors="replace"))

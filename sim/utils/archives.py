@@ -5,7 +5,7 @@ import shutil
 import unicodedata
 import zipfile
 import zlib
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from pathlib import Path
 
@@ -40,6 +40,26 @@ def add_file(archive: zipfile.ZipFile, name: str, path: Path, *, compress: bool 
 def is_litter(name: str) -> bool:
     """Return whether a path with forward slashes belongs to a file manager, not to the user."""
     return any(part.lower() in LITTER or part.startswith("._") for part in name.split("/"))
+
+
+def left_out(folder: Path, packed: Iterable[Path]) -> list[str]:
+    """Return the visible files below a folder that were not packed. A subfolder from which nothing was packed is named alone."""
+    files = {path.resolve() for path in packed}
+    used = {parent for path in files for parent in path.parents}
+
+    def walk(below: Path) -> Iterator[str]:
+        for path in sorted((folder / below).iterdir()):
+            if path.resolve() in used and not path.is_symlink():
+                yield from walk(below / path.name)
+            elif path.resolve() not in files and not path.name.startswith(".") and not is_litter(path.name):
+                yield (below / path.name).as_posix() + "/" * path.is_dir()
+
+    return [*walk(Path())]
+
+
+def packing_list(packed: Collection[str], left: Collection[str]) -> list[str]:
+    """Return the lines that tell the user what an archive holds, and what it does not."""
+    return [f"{label}: {', '.join(names)}" for label, names in (("packed", packed), ("left out", left)) if names]
 
 
 def content_entries(archive: zipfile.ZipFile, markers: Collection[str]) -> list[zipfile.ZipInfo]:

@@ -12,30 +12,37 @@ if TYPE_CHECKING:
 
 WATCH_SECONDS = 0.5
 """The time between two checks that the parent still exists."""
+SAFE_PATH = {"PYTHONSAFEPATH": "1"}
+"""loky starts Python with `-m` and `-c`, which would import a file such as `queue.py` from the current folder."""
 
 
 def worker_pool(workers: int) -> "ProcessPoolExecutor":
     """Return a pool of `workers` processes, which the caller must shut down. A script needs no `__main__` guard for them."""
     from loky import ProcessPoolExecutor  # deferred: most commands start no worker
 
-    _start_tracker()
-    return ProcessPoolExecutor(workers, initializer=_prepare_worker, initargs=(os.getpid(),))
+    _start_trackers()
+    unset = [name for name in SAFE_PATH if not os.environ.get(name)]
+    return ProcessPoolExecutor(workers, initializer=_prepare_worker, initargs=(os.getpid(), unset), env=SAFE_PATH)
 
 
-def _start_tracker() -> None:
-    """Start the process that frees the pool's semaphores, without its warning about those of a command that exits at once."""
-    from loky.backend import resource_tracker
+def _start_trackers() -> None:
+    """Start the processes that free the pool's semaphores, without their warning about those of a command that exits at once."""
+    from loky.backend import spawn
 
-    before = os.environ.get("PYTHONWARNINGS")
-    os.environ["PYTHONWARNINGS"] = "ignore:resource_tracker"
+    wanted = SAFE_PATH | {"PYTHONWARNINGS": "ignore:resource_tracker"}
+    before = {name: os.environ[name] for name in wanted if name in os.environ}
+    os.environ.update(wanted)
     try:
-        resource_tracker.ensure_running()
+        spawn.get_preparation_data("trackers", init_main_module=False)  # starts loky's own, and that of `multiprocessing`
     finally:
-        del os.environ["PYTHONWARNINGS"]
-        os.environ.update({} if before is None else {"PYTHONWARNINGS": before})
+        for name in wanted:
+            del os.environ[name]
+        os.environ.update(before)
 
 
-def _prepare_worker(parent_id: int) -> None:
+def _prepare_worker(parent_id: int, unset: list[str]) -> None:
+    for name in unset:  # a script that an agent starts must find its neighbours as usual
+        del os.environ[name]
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the main process decides how to stop
     threading.Thread(target=_exit_with_parent, args=(parent_id,), name="parent watcher", daemon=True).start()
 

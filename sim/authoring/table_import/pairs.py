@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from datetime import date
 from itertools import accumulate, compress
+from pathlib import Path
 from typing import Any
 
 from sim.authoring.table_import.borders import CONTIGUITY, enter_borders, enter_known_borders
@@ -92,7 +93,7 @@ def pairs_of(table: Table, states: States, span: tuple[date, date], notes: Notes
         table.note(
             "no column says how close two states are (affinity, agree, s3un, dependence, grievance, flow1); all pairs are 0"
         )
-    return _fitting(_courses(table, rows, values, states.entries), span, table.file, notes)
+    return _fitting(_courses(table, rows, values, states.entries), span, Path(table.file).name, notes)
 
 
 def _rows_of_two_states(table: Table, sides: tuple[str, str], states: States) -> list[tuple[Row, str, str]]:

@@ -80,6 +80,7 @@ def command(
     fitted on the scenario's own records. With --agents, your agents forecast each crisis too, and are compared with the built-in
     judgement.
     """
+    from sim.experiments.batch.commands import without_folders
     from sim.experiments.drivers.hindcasts import run_hindcast
     from sim.experiments.hindcast.alliances import forecast_alliances
     from sim.experiments.hindcast.cases import read_cases
@@ -138,7 +139,7 @@ def command(
         options = {"--record": record, "--events": events, "--alliances": alliances, "--from": since, "--report": report}
         named = [word for agent in agents or () for word in ("--agents", agent)]
         said = _command([scenario, "--runs", str(runs), "--seed", str(seed), *named], options, as_recorded, overrides or ())
-        save_hindcast(report, said, told, tables, panels)
+        save_hindcast(report, without_folders(said), told, tables, panels)
         print_notice(f"{report}: `article4 report {quote_word(report)}` shows the forecasts")
     print_results(tables, values, as_json, out, forecasts)
     return DONE

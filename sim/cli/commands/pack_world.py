@@ -16,8 +16,11 @@ def command(
 ) -> int:
     """Pack a scenario into one file, which `article4 play FILE` and every other command that takes a scenario can open."""
     from sim.authoring.pack import pack_world
+    from sim.utils.archives import packing_list
 
     packed = pack_world(world, out)
     count = "one file" if len(packed.files) == 1 else f"{len(packed.files)} files"
     print_notice(f"{packed.file}: {packed.title}, {count}; `article4 play {quote_word(packed.file)}` opens it")
+    for line in packing_list(packed.files, packed.left):
+        print_notice(line)
     return DONE

@@ -1,6 +1,6 @@
 """Replication archives: results and the scenarios that produced them, in one file.
 
-An archive holds `results/` as they were written, `worlds/` with each scenario as one flat file (and its record, if history was
+An archive holds `results/` (see `contents`), `worlds/` with each scenario as one flat file (and its record, if history was
 pinned), `archive.json` and a `README.md` with the commands. Nothing in it is ever executed.
 """
 
@@ -15,12 +15,13 @@ from pathlib import Path, PurePosixPath
 from typing import Any, NamedTuple
 
 from sim.experiments.archives.archive_limits import LARGE, MANIFEST, README, RESULTS, WORLDS, check_entries, check_totals
-from sim.experiments.batch.agent_records import as_unpacked, stored_agents
-from sim.experiments.batch.array_jobs import SHARE
-from sim.experiments.batch.commands import AGAIN, command_of, comparison_commands, sweep_command, worlds_in
+from sim.experiments.archives.contents import cleaned_files, result_files, with_shareable_agents
+from sim.experiments.batch.agent_privacy import withheld_parts
+from sim.experiments.batch.agent_records import Record, as_unpacked, stored_agents
+from sim.experiments.batch.commands import AGAIN, command_of, comparison_commands, sweep_command, without_folders, worlds_in
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import write_error_message
-from sim.experiments.batch.layout import CARD, EARLIER, OWN_POINTS, SCENARIO_COPY, TIMING
+from sim.experiments.batch.layout import CARD, OWN_POINTS, SCENARIO_COPY
 from sim.experiments.batch.metadata_reader import (
     MAX_CARD_BYTES,
     check_format,
@@ -43,7 +44,7 @@ from sim.scenario.merging.resolve import resolve
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import build_at_start
 from sim.scenario.record.replay_record import as_recorded
-from sim.utils.archives import UNREADABLE, UnsupportedArchive, add, add_file, content_entries, is_litter, member_chunks
+from sim.utils.archives import UNREADABLE, UnsupportedArchive, add, add_file, content_entries, member_chunks
 from sim.utils.atomic_files import open_atomically
 from sim.utils.input_files import note_input
 
@@ -93,6 +94,16 @@ class ArchivedSweep(NamedTuple):
     origin: Origin
 
 
+class ArchiveContents(NamedTuple):
+    """What went into an archive."""
+
+    origins: dict[str, Origin]
+    """The origin of the scenarios of each batch and sweep, by its name."""
+    files: list[str]
+    """Relative to the result folder."""
+    agents: list[Record]
+
+
 def contents_label(origins: Collection[Origin], sweeps: int) -> str:
     """Return what an archive holds, given the origins of all its results and how many of them are sweeps."""
     if not sweeps:
@@ -134,7 +145,7 @@ def sweeps_in(folder: Path) -> dict[str, dict[str, Any]]:
     return {path.relative_to(folder).as_posix(): read_sweep_metadata(path) for path in folders if (path / sweep.RUNS).is_file()}
 
 
-def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: RecordFinder) -> dict[str, Origin]:
+def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: RecordFinder) -> ArchiveContents:
     """Write the archive of a result folder, atomically.
 
     Args:
@@ -143,23 +154,20 @@ def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: Reco
         worlds: Paths of scenarios by id, for folders that hold no copy of theirs.
         record_of: Finds the historical record of a scenario.
 
-    Returns:
-        The origin of the scenarios of each batch and sweep, by its name.
-
     Raises:
         BatchError: A scenario in `worlds` is not the simulated one, or the archive cannot be written or would exceed the limits.
     """
-    cards = batches_in(folder)
+    cards = {name: with_shareable_agents(card) for name, card in batches_in(folder).items()}
     scenarios = {name: _scenario(folder / name, card, worlds, record_of) for name, card in cards.items()}
-    sweeps = sweeps_in(folder)
+    sweeps = {name: with_shareable_agents(card) for name, card in sweeps_in(folder).items()}
     scenarios |= {name: _sweep_scenarios(folder / name, card, worlds) for name, card in sweeps.items()}
     origins = {name: origin for name, (origin, _) in scenarios.items()}
-    files = sorted(path for path in folder.rglob("*") if path.is_file() and _belongs(path.relative_to(folder)))
-    files = [path for path in files if path.resolve() != archive.resolve() or not zipfile.is_zipfile(path)]
+    files = {name: folder / name for name in result_files(folder, cards, sweeps)}
+    cleaned = {file: text for name in {".", *origins} for file, text in cleaned_files(folder, name, files).items()}
     note_results_as_input(folder)
-    for path in files:
+    for path in files.values():
         note_input(path)
-    check_totals(archive, len(files), sum(path.stat().st_size for path in files))
+    check_totals(archive, len(files), sum(path.stat().st_size for path in files.values()))
     try:
         with open_atomically(archive) as content:
             with zipfile.ZipFile(content, "w", zipfile.ZIP_DEFLATED) as target:
@@ -168,14 +176,16 @@ def pack(folder: Path, archive: Path, worlds: Mapping[str, str], record_of: Reco
                 for name, (_, texts) in scenarios.items():
                     for file, text in texts.items():
                         add(target, _world(name, file), text)
-                for path in files:
-                    name = f"{RESULTS}/{path.relative_to(folder).as_posix()}"
-                    add_file(target, name, path, compress=path.stat().st_size <= LARGE)
+                for name, path in files.items():
+                    if name in cleaned:
+                        add(target, f"{RESULTS}/{name}", cleaned[name])
+                    else:
+                        add_file(target, f"{RESULTS}/{name}", path, compress=path.stat().st_size <= LARGE)
             check_entries(archive, target.infolist(), content.tell())
         record_exports(folder, [archive])
     except OSError as error:
         raise write_error_message(archive, error) from None
-    return origins
+    return ArchiveContents(origins, [*files], _agents(cards, sweeps))
 
 
 def _scenario(folder: Path, card: Card, worlds: Mapping[str, str], record_of: RecordFinder) -> tuple[Origin, dict[str, bytes]]:
@@ -226,11 +236,10 @@ def _world(name: str, file: str = MAIN_FILE) -> str:
     return PurePosixPath(WORLDS, name, file).as_posix()
 
 
-def _belongs(path: Path) -> bool:
-    """Return whether a file is part of the results; timings, hidden files, merged partitions and earlier results are not."""
-    is_hidden = any(part.startswith(".") for part in path.parts) or is_litter(path.as_posix())
-    is_partition = any(SHARE.fullmatch(part) for part in path.parts)
-    return not is_partition and path.name != TIMING and EARLIER not in path.parts and not is_hidden
+def _agents(cards: Mapping[str, Card], sweeps: Mapping[str, Card]) -> list[Record]:
+    """Return the record of each class in some batches and sweeps, once."""
+    records = (record for card in (*cards.values(), *sweeps.values()) for record in stored_agents(card))
+    return [*{record["sha256"]: record for record in records}.values()]
 
 
 def rerun_request(card: Card, origin: Origin) -> dict[str, Any]:
@@ -244,8 +253,10 @@ def _readme(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card],
     lines = ["# Replication archive", "", f"Simulated with {'; '.join(versions)}.", "To run all of it again and compare:"]
     lines += ["", "    article4 unpack ARCHIVE --verify", "", "The commands, with the scenarios in `worlds/`:", ""]
     lines += [f"    {command}" for command in _commands(folder, cards, sweeps, origins)]
-    if any(stored_agents(card) for card in (*cards.values(), *sweeps.values())):
+    if agents := _agents(cards, sweeps):
         lines += ["", "`article4 unpack` writes the agents' source to `agents/`. It is code: read it before you name it."]
+    for record in (record for record in agents if "omitted" in record):
+        lines += ["", f"Note on {record['name']}: it needs {withheld_parts(record)}, which this archive does not hold."]
     for name, origin in origins.items():
         if origin in NOTES:
             worlds = [cards[name]["scenario"]["id"]] if name in cards else sweeps[name]["worlds"]
@@ -269,7 +280,7 @@ def _commands(folder: Path, cards: Mapping[str, Card], sweeps: Mapping[str, Card
             again = str(PurePosixPath(AGAIN, name))
             commands.append(sweep_command(as_unpacked(card), options | {"overrides": []}, files, table, again))
         elif (findings := read_json(folder / name / sweep.SWEPT)) is not None:
-            commands.append(findings["command"])
+            commands.append(without_folders(findings["command"]))
     return commands
 
 

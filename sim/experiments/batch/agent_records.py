@@ -7,7 +7,10 @@ from typing import Any
 from sim.experiments.batch.errors import BatchError
 
 Record = Mapping[str, Any]
-"""One class: its `name` (FILE.py:CLASS), `states` (empty for all others), `motive`, `settings`, `sources` and `sha256`."""
+"""One class: its `name` (FILE.py:CLASS), `states` (empty for all others), `motive`, `settings`, `sources` and `sha256`.
+
+If something is withheld (`sim.experiments.batch.agent_privacy`), `omitted` names the class's other files.
+"""
 FILE_NAME = re.compile(r"[^/\\:\x00-\x1f]{1,200}\.py")
 
 
@@ -22,10 +25,12 @@ def stored_agents(card: Mapping[str, Any]) -> tuple[Record, ...]:
 def _is_record(record: Any) -> bool:
     if not isinstance(record, dict) or not isinstance(record.get("states"), list):
         return False
-    sources = record.get("sources", {})
+    sources, settings, omitted = record.get("sources", {}), record.get("settings", {}), record.get("omitted", [])
     if not isinstance(sources, dict) or not all(FILE_NAME.fullmatch(name) for name in sources):
         return False
-    texts = (record.get("name"), record.get("sha256"), *record["states"], *sources.values())
+    if not isinstance(settings, dict) or not isinstance(omitted, list):
+        return False
+    texts = (record.get("name"), record.get("sha256"), *record["states"], *sources.values(), *settings.values(), *omitted)
     return all(isinstance(text, str) for text in texts) and re.fullmatch(r"[0-9a-f]{64}", record["sha256"]) is not None
 
 

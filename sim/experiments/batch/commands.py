@@ -1,10 +1,11 @@
 """The commands that reproduce stored results, derived from what their folders record."""
 
 import os
+import re
 from collections.abc import Mapping, Sequence
 from datetime import date
 from itertools import takewhile
-from pathlib import Path
+from pathlib import Path, PureWindowsPath
 from typing import Any
 
 from sim.experiments.batch.agent_records import agent_options
@@ -16,7 +17,7 @@ from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.origin_note import without_origin_note
 from sim.scenario.reader.discovery import MAIN_FILE, find, find_beside, find_shipped
-from sim.utils.command_lines import command_line
+from sim.utils.command_lines import command_line, quote_word
 
 Card = Mapping[str, Any]
 LETTERS = "ABCDEFGHIJ"
@@ -27,6 +28,25 @@ USUAL_SEEDS = {"first": 1, "runs": 1000}
 """The defaults of `--seed` and `--runs`."""
 AGAIN = "reproduced"
 """The output folder in printed commands. The default ones may hold the original."""
+WORD = re.compile(r"""(?:'[^']*'|"[^"]*"|[^\s'"])+""")
+"""A word of a command that was quoted on any platform."""
+
+
+def on_page(folder: Path, *below: str) -> str:
+    """Return how a page names a file in its result folder: from that folder's name on, since those above may name the user."""
+    is_unnamed = folder.name == ".." or os.path.abspath(folder) == os.path.expanduser("~")
+    return Path("" if is_unnamed else folder.name, *below).as_posix()
+
+
+def without_folders(command: str) -> str:
+    """Return a command in which each path is reduced to its last part."""
+    words = WORD.findall(command)
+    for place, (before, word) in enumerate(zip(["", *words], words, strict=False)):
+        if re.search(r"[/\\]", word) and before not in ("--set", "--vary", "--outcome"):
+            plain = re.sub(r"""'([^']*)'|"([^"]*)\"""", r"\1\2", word)
+            states = re.match(r"[^=:/\\]+=", plain) if before == "--agents" else None
+            words[place] = quote_word((states[0] if states else "") + _argument(PureWindowsPath(plain).name or "."))
+    return " ".join(words)
 
 
 def unique_names(ids: Sequence[str]) -> list[str]:
@@ -69,12 +89,15 @@ def compare_command(parent: str, world: str, card: Card, source: str = "") -> st
         parent: The parent, as the variant's file names it.
         world: The id or path of the variant, or of its stored copy.
         card: The batch's run metadata, with the overrides that `world` still needs.
-        source: The variant's own file, if `world` is a copy.
+        source: The variant's own file, if `world` is a copy on a page. The folders above it are not named.
     """
     named = Path(source or world)
     main = named / MAIN_FILE if named.is_dir() else named
     beside = find_beside(parent, main) if main.is_file() else None
-    words = ["compare", _argument(beside.as_posix() if beside else parent), _argument(world)]
+    if beside and source:
+        beside = beside.resolve().relative_to(main.parent.resolve())
+        beside = Path(on_page(main.parent), beside) if main.name == MAIN_FILE else beside
+    words = ["compare", _argument(beside.as_posix() if beside else Path(parent).name), _argument(world)]
     runs, seed, usual = seed_span(card["seeds"]), card["seeds"]["first"], USUAL_SEEDS
     words += ["--runs", str(max(2, runs))] * (runs != usual["runs"]) + ["--seed", str(seed)] * (seed != usual["first"])
     # Overrides are part of the change, and may name an event or a state that the parent lacks.
@@ -94,9 +117,10 @@ def comparison_commands(folder: Path, comparison: Card, cards: Mapping[str, Card
     names, (partings, factorial) = worlds_in(comparison), analysis_options(folder)
     flags = ["--factorial"] * factorial + _repeated("--outcome", comparison.get("question", ()))
     if "folders" in comparison or not all(name in cards for name in names):
-        # Finished batches from elsewhere. Before format 2, only the ends of their paths were stored.
-        stored = comparison.get("folders", {})
-        paths = [os.path.normpath(folder / stored[name]) if name in stored else name for name in names]
+        # Finished batches from elsewhere. A name is the end of a path, and stands for one that would show other folders.
+        stored = {name: os.path.normpath(on_page(folder, path)) for name, path in comparison.get("folders", {}).items()}
+        near = {name: path for name, path in stored.items() if not path.startswith("..") and not Path(path).anchor}
+        paths = [near[name] if near.get(name, "").endswith(Path(name).name) else name for name in names]
         return [_line(["compare", *map(_argument, paths), *flags], AGAIN)]
     used = [cards[name] for name in names]
     shared = [*_seeds(used[0]), *_modes(used[0])]
@@ -143,27 +167,29 @@ def sweep_command(card: Card, options: Card, worlds: Sequence[str], table: str |
     return _line([*words, *(["--crises", options["crises"]] if options["crises"] != "scripted" else [])], folder)
 
 
-def stored_batch(folder: Path, card: Card, source: str = "") -> tuple[Card, str]:
+def stored_batch(folder: Path, card: Card, source: str = "", below: str = "") -> tuple[Card, str]:
     """Return a batch's metadata and scenario for a command: the shipped one if that was simulated, else the folder's copy.
 
-    `source` is the scenario as the user named it, if it has just been simulated. That saves loading it again.
+    `source` is the scenario as the user named it, if it has just been simulated. That saves loading it again. `below`
+    is the batch's subfolder.
     """
-    copy = folder / SCENARIO_COPY / MAIN_FILE
+    copy = folder / below / SCENARIO_COPY / MAIN_FILE
     name = card["scenario"]["id"]
     if find(source) != find_shipped(name) if source else _needs_copy(copy, name, card["overrides"]):
-        return {**card, "overrides": []}, copy.as_posix()
+        return {**card, "overrides": []}, on_page(folder, below, SCENARIO_COPY, MAIN_FILE)
     return card, card["scenario"]["id"]
 
 
-def stored_sweep_command(folder: Path, out: str) -> str | None:
-    """Return the command that reproduces the sweep in a folder into `out`, or None if its format lacks the options."""
-    card, options = read_json(folder / SWEEP_CARD), read_json(folder / SWEEP_OPTIONS)
+def stored_sweep_command(folder: Path, below: str) -> str | None:
+    """Return the command that reproduces the sweep in a folder or its subfolder, or None if its format lacks the options."""
+    card, options = read_json(folder / below / SWEEP_CARD), read_json(folder / below / SWEEP_OPTIONS)
     if card is None or options is None:
         return None
-    copies, worlds = folder / SCENARIO_COPY, [*card["worlds"]]
+    copies, worlds = folder / below / SCENARIO_COPY, [*card["worlds"]]
     if any(_needs_copy(copies / f"{name}.yaml", name, options["overrides"]) for name in worlds):
-        worlds, options = [(copies / f"{name}.yaml").as_posix() for name in worlds], {**options, "overrides": []}
-    return sweep_command(card, options, worlds, (copies / OWN_POINTS).as_posix(), out)
+        worlds = [on_page(folder, below, SCENARIO_COPY, f"{name}.yaml") for name in worlds]
+        options = {**options, "overrides": []}
+    return sweep_command(card, options, worlds, on_page(folder, below, SCENARIO_COPY, OWN_POINTS), Path(AGAIN, below).as_posix())
 
 
 def _needs_copy(copy: Path, name: str, overrides: Sequence[str]) -> bool:

@@ -78,6 +78,7 @@ def with_agents(start: "Start", agents: Agents) -> "tuple[Start, tuple[Record, .
         return start, ()
     from sim.agents.lineup import Lineup
     from sim.agents.state_classes import classes_by_index
+    from sim.experiments.batch.agent_privacy import shareable
 
     try:
         classes_by_index(classes, start.names.states)
@@ -85,7 +86,7 @@ def with_agents(start: "Start", agents: Agents) -> "tuple[Start, tuple[Record, .
         raise UserCodeError(f"cannot use these agents in {start.scenario.id}: {error}") from None
     lineup = Lineup(classes)
     names = replace(start.names, texts={**start.names.texts, **lineup.texts(start.names.states)})
-    return replace(start, names=names, agents=lineup), lineup.records()
+    return replace(start, names=names, agents=lineup), tuple(map(shareable, lineup.records()))
 
 
 def matching(records: "Sequence[Record]", agents: Agents) -> list[Entry] | None:
@@ -94,6 +95,7 @@ def matching(records: "Sequence[Record]", agents: Agents) -> list[Entry] | None:
         return []
     from sim.agents.lineup import record_of
     from sim.agents.state_classes import check_class
+    from sim.experiments.batch.agent_privacy import slow_digest
 
     by_digest = {}
     for own in (_loaded(entry.own) for entry in entries_of(agents)):
@@ -101,7 +103,8 @@ def matching(records: "Sequence[Record]", agents: Agents) -> list[Entry] | None:
             check_class(own)
         except (TypeError, ValueError) as error:
             raise UserCodeError(str(error)) from None
-        by_digest[record_of(own)["sha256"]] = own
+        digest = record_of(own)["sha256"]
+        by_digest[digest] = by_digest[slow_digest(digest)] = own
     if any(record["sha256"] not in by_digest for record in records):
         return None
     return [Entry("", state, by_digest[record["sha256"]]) for record in records for state in record["states"] or [REST]]

@@ -22,6 +22,7 @@ from sim.experiments.archives.verification import (
     differing_files,
     differing_sweep_files,
 )
+from sim.experiments.batch.agent_privacy import withheld_parts
 from sim.experiments.batch.agent_records import as_unpacked, source_folder, stored_agents
 from sim.experiments.batch.commands import analysis_options, worlds_in
 from sim.experiments.batch.metadata_reader import has_current_rules, read_json, rules_label
@@ -37,17 +38,22 @@ from sim.experiments.sweep.findings import plan_of
 from sim.experiments.sweep.runner import OPTIONS
 from sim.scenario.build import Start
 from sim.scenario.record.late_start import build_at_start, record_beside
+from sim.utils.archives import left_out, packing_list
 from sim.utils.atomic_files import write_atomically
 
 
 def pack(folder: Path, target: Path | None, worlds: Mapping[str, str], display: Display) -> Path:
     """Write the archive of a result folder, by default as FOLDER.zip, and return its path. Raises as `archive.pack` does."""
-    target = target or folder.resolve().with_suffix(".zip")
-    origins = archive.pack(folder, target, worlds, record_beside)
+    target = target or Path(f"{folder.resolve()}.zip")
+    origins, files, agents = archive.pack(folder, target, worlds, record_beside)
     for name, origin in origins.items():
         if origin in NOTES:
             display.warn(f"warning: {folder / name}: {NOTES[origin]}")
     display.note(f"{target}: {contents_label(origins.values(), len(archive.sweeps_in(folder)))}")
+    sources = dict.fromkeys(f"the source of {name}" for record in agents for name in record.get("sources", ()))
+    withheld = [f"{withheld_parts(record)} (for {record['name']})" for record in agents if "omitted" in record]
+    for line in packing_list([*files, *sources], [*left_out(folder, [target, *(folder / name for name in files)]), *withheld]):
+        display.note(line)
     return target
 
 
@@ -144,9 +150,12 @@ class _Verification:
             return False
         if matching(stored_agents(packed.card), self._agents) is None:
             named = " ".join(f"--agents {self._folder / one['name']}" for one in stored_agents(as_unpacked(packed.card)))
+            withheld = "; ".join(withheld_parts(one) for one in stored_agents(packed.card) if "omitted" in one)
             self._fail(
                 f"{name}: not verified, because it needs the user's own agents. Read their source; if you trust it, "
                 f"unpack again into another folder with --verify {named}"
+                + f"\nThey must be as their author ran them. Ask for what the archive does not hold: {withheld}"
+                * bool(withheld)
             )
             return False
         if not has_current_rules(packed.card):

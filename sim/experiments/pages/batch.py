@@ -7,14 +7,14 @@ from typing import Any
 
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.parts import Answer
-from sim.experiments.batch.commands import AGAIN, command_of, compare_command, stored_batch, watch_command
+from sim.experiments.batch.commands import AGAIN, command_of, compare_command, on_page, stored_batch, watch_command
 from sim.experiments.batch.council.findings import has_findings
 from sim.experiments.batch.layout import SCENARIO_COPY
 from sim.experiments.batch.render import blocks, classes_of, dated_appeals, headline
 from sim.experiments.formatting.charts import Point, time_series_chart
 from sim.experiments.formatting.numbers import percentage
 from sim.experiments.pages.answer import Flags, banner, membership, pictures
-from sim.experiments.pages.document import document, folded, font_style, paragraph, reproduction, table, text
+from sim.experiments.pages.document import document, folded, font_style, paragraph, paths_note, reproduction, table, text
 from sim.experiments.pages.headline import crisis_label, target_label
 from sim.rules.vocab.number_format import percent
 from sim.scenario.origin_note import MARK
@@ -57,7 +57,7 @@ def batch_page(
     """
     own, flags = batch_answer(summary), Flags([summary])
     asked, world = stored_batch(folder, card, source)
-    watched = (folder / SCENARIO_COPY / MAIN_FILE).as_posix() if card["overrides"] else world
+    watched = on_page(folder, SCENARIO_COPY, MAIN_FILE) if card["overrides"] else world
     shown = [one for one in answer.examples if one.is_grave or watched == card["scenario"]["id"] or _names_own_crises(folder)]
     runs = [(one.text, line) for one in shown if (line := watch_command(card, watched, one.seed))]
     causes = compare_command(answer.parent, world, asked, source) if answer.parent else ""
@@ -82,7 +82,7 @@ def _names_own_crises(folder: Path) -> bool:
 def next_steps(commands: Sequence[tuple[str, str]]) -> str:
     """Return a section of commands, each below what it shows; "" if there are none."""
     items = "".join(f"<dt>{text(shows)}</dt><dd><code>{escape(command)}</code></dd>" for shows, command in commands)
-    return f"<section><h2>See for yourself</h2><dl>{items}</dl></section>" if items else ""
+    return f"<section><h2>See for yourself</h2><dl>{items}</dl>{paths_note(items)}</section>" if items else ""
 
 
 def batch_details(summary: dict[str, Any]) -> list[str]:

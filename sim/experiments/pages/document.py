@@ -7,6 +7,7 @@ from html import escape
 from pathlib import Path
 from typing import Any
 
+from sim.experiments.batch.agent_records import stored_agents
 from sim.experiments.batch.layout import SCENARIO_COPY
 from sim.experiments.batch.metadata_reader import has_current_rules, rules_label
 from sim.experiments.formatting.tables import Block
@@ -78,11 +79,16 @@ def reproduction(commands: Sequence[str], cards: Sequence[Mapping[str, Any]]) ->
     """Render the commands and run metadata that reproduce the results."""
     told = escape("\n".join(commands))
     shown = [{key: value for key, value in card.items() if key not in ("files", "values")} for card in cards]
+    for card in (card for card in shown if "agents" in card):  # earlier releases recorded whatever an agent had read
+        card["agents"] = [{key: record[key] for key in ("states", "name", "sha256")} for record in stored_agents(card)]
     kept = escape(json.dumps(shown, indent=2, ensure_ascii=False))
     details = f"<details><summary>Run metadata</summary><pre>{kept}</pre></details>" if cards else ""
     other = ", ".join(dict.fromkeys(rules_label(card) for card in cards if not has_current_rules(card)))
     warning = f"These results were simulated under other rules ({other}). Only that version gives the same numbers."
     note = f'<p class="note">{escape(warning)}</p>' if other else ""
-    if any(f"{SCENARIO_COPY}/" in command for command in commands):
-        note += '<p class="note">The paths start in the folder from which this page was written.</p>'
-    return folded("How to reproduce these results", f"{note}<pre>{told}</pre>{details}")
+    return folded("How to reproduce these results", f"{note}{paths_note(told)}<pre>{told}</pre>{details}")
+
+
+def paths_note(commands: str) -> str:
+    """Return a paragraph that says where to run some commands, or "" if they name no file of the results."""
+    return paragraph("note", "The paths begin with the folder of these results." * (f"{SCENARIO_COPY}/" in commands))

@@ -8,11 +8,12 @@ from typing import Any
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.parts import Answer
 from sim.experiments.batch.commands import (
-    AGAIN,
     comparison_commands,
+    on_page,
     stored_batch,
     stored_sweep_command,
     watch_command,
+    without_folders,
     worlds_in,
 )
 from sim.experiments.batch.errors import BatchError
@@ -51,7 +52,7 @@ def page(folder: Path, language: str = "en") -> str:
         BatchError: The folder holds none of these.
     """
     comparison, swept, tried = read_json(folder / COMPARISON_DATA), read_json(folder / SWEPT), read_json(folder / HINDCAST)
-    forecasts, asked = ([], []) if tried is None else (_hindcast(tried), [tried["command"]])
+    forecasts, asked = ([], []) if tried is None else (_hindcast(tried), [without_folders(tried["command"])])
     if swept is not None:
         return document(swept["title"], [*sweep_sections(folder, table), *forecasts, _reproduction(folder, {}, [""], asked)])
     if comparison is not None:
@@ -95,7 +96,7 @@ def _typical_runs(folder: Path, explanation: Mapping[str, Any], cards: Mapping[s
     """Yield the two commands that show each scenario's typical pair of runs, each with its caption."""
     for other, explained in explanation["others"].items():
         for name, side in ((explanation["first"], "before"), (other, "after")) if explained.get("typical") else ():
-            copy = (folder / name / SCENARIO_COPY / MAIN_FILE).as_posix()
+            copy = on_page(folder, name, SCENARIO_COPY, MAIN_FILE)
             if name in cards and (command := watch_command(cards[name], copy, explained["typical"]["seed"])):
                 yield f"A typical run {side} the change", command
 
@@ -198,14 +199,14 @@ def _reproduction(
         more: Further commands.
         comparison: The comparison of the batches, if there is one.
     """
-    stored = {name: stored_batch(folder / name, card) for name, card in cards.items()}
+    stored = {name: stored_batch(folder, card, below=name) for name, card in cards.items()}
     commands = []
     if comparison is not None:
         asked, worlds = {name: one[0] for name, one in stored.items()}, {name: one[1] for name, one in stored.items()}
         commands = comparison_commands(folder, comparison, asked, worlds)
     metadata = [*cards.values()]
     for name in sweeps:
-        command = stored_sweep_command(folder / name, f"{AGAIN}/{name}".rstrip("/"))
-        commands.append(command or (read_json(folder / name / SWEPT) or {})["command"])
+        command = stored_sweep_command(folder, name)
+        commands.append(command or without_folders((read_json(folder / name / SWEPT) or {})["command"]))
         metadata += filter(None, [read_json(folder / name / SWEEP_CARD)])
     return reproduction([*commands, *more], metadata)

@@ -8,7 +8,7 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.agent_records import stored_agents
-from sim.experiments.batch.commands import sweep_command
+from sim.experiments.batch.commands import sweep_command, without_folders
 from sim.experiments.batch.metadata_reader import damaged, read_json
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.request import FORMAT, json_text
@@ -93,7 +93,7 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     data = {
         "format": FORMAT,
         "title": title,
-        "command": sweep_command(card, options, options["worlds"], options["table"]),
+        "command": without_folders(sweep_command(card, options, options["worlds"], options["table"])),
         "blocks": [block._asdict() for block in blocks],
         "cautions": cautions,
         **as_values(moved, between),

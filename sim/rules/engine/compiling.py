@@ -197,7 +197,7 @@ def _arguments_of(rule: Rule) -> tuple[str, ...]:
 def helped(wanted: list[Entry]) -> Iterator[None]:
     """Run `help_compile` in worker processes for the duration of the context. Their results go to the disk cache."""
     parts = min(os.cpu_count() or 1, MOST_PARTS)
-    command, silent = [sys.executable, "-m", "sim.rules.engine.compiling"], subprocess.DEVNULL
+    command, silent = [sys.executable, "-P", "-m", "sim.rules.engine.compiling"], subprocess.DEVNULL
     keys = [entry.key for entry in wanted]
     helpers = [
         subprocess.Popen([*command, str(part), str(parts), *keys], stdin=silent, stdout=silent, stderr=silent)

@@ -53,7 +53,7 @@ def is_packed(path: Path) -> bool:
 def unpacked(path: Path, *, register: bool = True) -> Path:
     """Unpack a scenario into the cache and return its main file. Raises ScenarioError for an invalid archive.
 
-    With `register`, messages name its files by this archive. Copies of an archive share one folder.
+    With `register`, messages name its files by this archive. Copies of an archive with one name share one folder.
     """
     if path.stat().st_size > LARGEST:
         raise _refused(path, f"has more than {LARGEST // 10**6} MB", "if you trust it, unzip it and use the folder")
@@ -65,7 +65,8 @@ def unpacked(path: Path, *, register: bool = True) -> Path:
             if path.suffix.lower() != ENDING:
                 entries = [entry for entry in entries if not _is_extra(entry)]
             _check(path, entries)
-            texts = {entry.filename: b"".join(member_chunks(archive, entry)) for entry in entries}
+            top = _scenario_name(path, entries)
+            texts = {f"{top}/{entry.filename}": b"".join(member_chunks(archive, entry)) for entry in entries}
     except UnsupportedArchive as error:
         why, _, remedy = str(error).partition(": ")
         raise _refused(path, why, remedy) from None
@@ -73,7 +74,7 @@ def unpacked(path: Path, *, register: bool = True) -> Path:
         raise _refused(path, "is damaged or is not a packed scenario", "ask for a new copy") from None
     home = usable_folder("worlds")
     folder = home / _folder_name(texts)
-    folder.mkdir(exist_ok=True)
+    (folder / top).mkdir(parents=True, exist_ok=True)
     for name, text in texts.items():
         target = folder.joinpath(*PurePosixPath(name).parts)
         if not target.is_file() or target.read_bytes() != text:
@@ -81,15 +82,22 @@ def unpacked(path: Path, *, register: bool = True) -> Path:
             write_atomically(target, text)
     folder.touch()
     _tidy(home)
-    mains = main_files(folder)
+    mains = main_files(folder / top)
     if not mains:
         raise _refused(path, f"contains no {MAIN_FILE}", "article4 pack SCENARIO creates such a file")
     if len(mains) > 1:
         raise _refused(path, f"contains {len(mains)} scenarios", "unzip it, and use them one by one")
     if register:
-        register_archive(folder, path)
+        register_archive(folder / top, path)
         note_input(path)
     return mains[0]
+
+
+def _scenario_name(path: Path, entries: list[zipfile.ZipInfo]) -> str:
+    """Return the name of the folder around an archive's files, or else of the archive. A what-if may take its name from it."""
+    wrappers = (PurePosixPath(one.orig_filename.replace("\\", "/")).parts[: -one.filename.count("/") - 1] for one in entries)
+    name = (next(wrappers, ()) or [path.stem])[-1]
+    return "".join(letter for letter in name if letter.isprintable() and letter not in NOT_IN_NAMES)[:60].strip(". ") or "what-if"
 
 
 def _check(path: Path, entries: list[zipfile.ZipInfo]) -> None:

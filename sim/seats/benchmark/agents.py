@@ -2,7 +2,8 @@
 
 import hashlib
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from pathlib import Path
 from typing import Any
 
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement, planner
@@ -29,14 +30,16 @@ class Agent:
     """An agent, in a form that can be sent to a worker process.
 
     Attributes:
-        name: A key of `BASELINES`, `file.py:name` or `module:name`; with `given`, only a label.
+        name: A key of `BASELINES`, `file.py:name` or `module:name`, without any folder; with `given`, only a label.
         digest: The SHA-256 of the file that defines it. It is "" for a baseline, and for code without a file.
         given: The function or class itself, if it was passed from Python.
+        spec: The name as the user gave it, with its folder.
     """
 
     name: str
     digest: str = ""
     given: Callable[..., Any] | None = None
+    spec: str = ""
 
     @classmethod
     def of(cls, agent: str | Callable[..., Any]) -> "Agent":
@@ -49,14 +52,14 @@ class Agent:
         elif ":" not in agent:
             raise BenchmarkError(f"there is no baseline {agent!r}; write {', '.join(BASELINES)}, FILE.py:NAME or MODULE:NAME")
         else:
-            found = cls(agent)
+            found = cls(Path(agent).name, spec=agent)
         code = found.load()
         if not callable(code):
             raise BenchmarkError(
                 f"{found.name} is a {type(code).__name__}; an agent is a function or class that returns a move id"
             )
         source = source_of(code)
-        return cls(found.name, hashlib.sha256(source.encode()).hexdigest() if source is not None else "", found.given)
+        return replace(found, digest=hashlib.sha256(source.encode()).hexdigest() if source is not None else "")
 
     @property
     def is_baseline(self) -> bool:
@@ -66,6 +69,6 @@ class Agent:
     def load(self) -> Any:
         """Return the user's function or class. Raises BenchmarkError if it cannot be imported."""
         try:
-            return load_object(self.name) if self.given is None else self.given
+            return load_object(self.spec) if self.given is None else self.given
         except UserCodeError as error:
             raise BenchmarkError(str(error)) from error

@@ -3,8 +3,8 @@
 from collections.abc import Callable, Generator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from contextlib import closing
-from dataclasses import asdict
-from itertools import islice
+from dataclasses import asdict, replace
+from itertools import chain, count, islice
 from pathlib import Path
 from typing import Any
 
@@ -64,7 +64,10 @@ def run_benchmark(
     suite = suite_named(suite) if isinstance(suite, str) else suite
     player, cases = Agent.of(agent), suite.cases[:games]
     header = Header(player.name, masked, suite.name, rules_digest(), scenario_digest(suite), __version__)
-    rivals = {str(one): {} if one in BASELINES else _games_in(Path(one), header, cases) for one in against}
+    rivals: dict[str, dict[str, GameResult]] = {}
+    for one in dict.fromkeys(against):
+        name = str(one) if one in BASELINES else _folder_label(Path(one), [*rivals, *BASELINES])
+        rivals[name] = {} if one in BASELINES else _games_in(Path(one), header, cases)
     if player.is_baseline:
         rivals.pop(player.name, None)
     cache = BaselineCache(header)
@@ -87,7 +90,7 @@ def run_benchmark(
                     if task.agent.is_baseline:
                         cache.put(task.agent.name, task.case, game)
                     if task.agent is player:
-                        folder.add(game)
+                        folder.add(_without_illegal_text(game, player))
                     else:
                         rivals[task.agent.name][game.game] = game
                     if progress is not None:
@@ -101,6 +104,18 @@ def run_benchmark(
         summary = Summary(header, len(suite.cases), sources, standing(player.name, [*own.values()]), tuple(others))
         folder.write(SUMMARY, asdict(summary))
     return summary
+
+
+def _folder_label(path: Path, taken: list[str]) -> str:
+    """Return a result folder's name in the summary, which must not show the folders above it."""
+    name = path.resolve().name
+    return next(label for label in chain([name], (f"{name} ({number})" for number in count(2))) if label not in taken)
+
+
+def _without_illegal_text(game: GameResult, player: Agent) -> GameResult:
+    """Return a game as it is stored. An illegal move may be any text, such as a service's error message with a key in it."""
+    _, seat, place = game.first_illegal.rpartition(f" as {game.seat} in ")
+    return replace(game, first_illegal=f"{player.name} played an illegal move{seat}{place}") if seat else game
 
 
 def _games_in(path: Path, header: Header, cases: list[Case]) -> dict[str, GameResult]:

@@ -4,6 +4,7 @@ import json
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
 from typing import NamedTuple
 
 QUOTED_LENGTH = 60
@@ -64,10 +65,10 @@ class Table:
             self.notes.append(text)
 
     def report(self) -> list[str]:
-        """Return the notes and the unused columns as lines that begin with the file name."""
+        """Return the notes and the unused columns as lines that begin with the file name, without its folders."""
         unused = [heading for name, heading in self.columns.items() if name not in self.used]
         lines = [*self.notes, *([f"columns not used: {', '.join(unused)}"] if unused else [])]
-        return [f"{self.file}: {line}" for line in lines]
+        return [f"{Path(self.file).name}: {line}" for line in lines]
 
     def error(self, row: Row | None, column: str | None, message: str, remedy: str) -> TableError:
         """Return an error at a cell, a row, a column or the whole table. Its message starts with that place."""
