@@ -22,6 +22,7 @@ from sim.experiments.batch.metadata_reader import read_json, read_run_metadata, 
 from sim.experiments.batch.render import blocks, comparison_blocks
 from sim.experiments.comparison.answer import comparison_answers, summaries_of
 from sim.experiments.comparison.batch_answer import answer_of
+from sim.experiments.comparison.batch_places import folder_at
 from sim.experiments.comparison.differences import COMPARISON_DATA
 from sim.experiments.comparison.explanation import read_explanation
 from sim.experiments.comparison.findings import scenario_title
@@ -72,7 +73,7 @@ def _comparison_page(
     names, sweeps, summaries = worlds_in(comparison), _sweeps_below(folder), summaries_of(folder, comparison)
     cards = {name: found for name in names if (found := read_run_metadata(folder / name)) is not None}
     explanation, flags = read_explanation(folder, names), Flags(summaries.values())
-    batches = [folder / comparison.get("folders", {}).get(name, name) for name in reversed(names)]
+    batches = [folder_at(folder, comparison.get("folders", {}).get(name, name)) for name in reversed(names)]
     answers = comparison_answers(comparison, explanation, summaries, wording_for(language, batches))
     parts = [banner(answer, "h2") * (len(answers) > 1) + pictures(answer, flags) for answer in answers]
     parts.append(next_steps([*_typical_runs(folder, explanation, cards)]))
