@@ -22,6 +22,8 @@ from typing import Any
 from sim.utils.input_files import note_input
 
 PACKAGE = Path(__file__).resolve().parents[1]
+IMPORTERS = {"importlib", "pickle", "cloudpickle", "joblib", "torch"}
+"""Libraries that import a module by its name, as when they load a trained model."""
 _loading = threading.RLock()
 """Keeps the threads of a cluster's worker from seeing a module that another is still running."""
 
@@ -86,14 +88,24 @@ def _run_once(name: str, path: Path, sources: Mapping[str, bytes]) -> ModuleType
         module = sys.modules[name] = ModuleType(name)
         own_builtins = vars(builtins) | {"__import__": import_beside}
         vars(module).update(__file__=str(path), __source__=source, __beside__=sources, __builtins__=own_builtins)
-        if str(path.parent) not in sys.path:
-            sys.path.append(str(path.parent))  # for packages
+        if str(path.parent) not in sys.path and _needs_folder(path.parent, sources):
+            sys.path.append(str(path.parent))
         try:
             exec(compile(source, path, "exec", dont_inherit=True), vars(module))
         except BaseException:
             del sys.modules[name]
             raise
     return sys.modules[name]
+
+
+def _needs_folder(folder: Path, sources: Mapping[str, bytes]) -> bool:
+    """Return whether some files import a package from their folder, or may import a module by its name.
+
+    Otherwise the folder stays off the path, where a library's optional `import pytz` would run a file of that name.
+    """
+    names = {name.partition(".")[0] for source in sources.values() for name in _imported_by(source)} - {*sources}
+    found = (name for name in names if importlib.machinery.PathFinder.find_spec(name, [str(folder)]) and not _is_library(name))
+    return bool(names & IMPORTERS) or any(found)
 
 
 def sources_beside(path: Path, source: bytes, known: Mapping[str, bytes] | None = None) -> dict[str, bytes]:

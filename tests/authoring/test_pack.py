@@ -107,3 +107,30 @@ def test_what_is_no_archive_is_told(tmp_path):
     with pytest.raises(ScenarioError, match=r"contains no scenario.yaml"):
         find(packed(tmp_path, {"README.md": ""}))
     assert "tutorial" in shipped()
+
+
+@pytest.mark.parametrize(
+    ("name", "id", "title"), [("my-war.yaml", "my-war", "My war"), ("война/scenario.yaml", "what-if", "Война")]
+)
+def test_a_packed_what_if_keeps_its_name(name, id, title, tmp_path):
+    (tmp_path / name).parent.mkdir(exist_ok=True)
+    (tmp_path / name).write_text("format: 8\nextends: tutorial\n", encoding="utf-8")
+    assert main(["pack", str(tmp_path / name), "--out", str(tmp_path / "renamed.zip")]) == 0
+    scenario = load(tmp_path / "renamed.zip").scenario
+    assert (scenario.id, scenario.title["en"]) == (id, title)
+
+
+def test_a_what_if_of_an_earlier_release_is_named_after_its_archive(tmp_path):
+    assert load(packed(tmp_path, {"scenario.yaml": "format: 8\nextends: tutorial\n"})).scenario.id == "given"
+
+
+def test_pack_says_what_it_left_and_refuses_a_whole_path(tmp_path, capsys):
+    folder, out = tmp_path / "pact", ["--out", str(tmp_path / "pact.zip")]
+    (folder / "drafts").mkdir(parents=True)
+    for name, text in {"scenario.yaml": MINIMAL, "README.md": "", "notes.md": "", "drafts/one.yaml": ""}.items():
+        (folder / name).write_text(text, encoding="utf-8")
+    assert main(["pack", str(folder), *out]) == 0
+    assert capsys.readouterr().err.endswith("packed: README.md, scenario.yaml\nleft out: drafts/, notes.md\n")
+    (tmp_path / "variant.yaml").write_text(f"format: 8\nextends: {folder.as_posix()}\n", encoding="utf-8")
+    assert main(["pack", str(tmp_path / "variant.yaml"), *out]) == 1
+    assert "line 2, has a whole path" in capsys.readouterr().err

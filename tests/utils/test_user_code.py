@@ -1,8 +1,10 @@
 """Loading the user's code, and interrupting it."""
 
+import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from importlib.util import find_spec
 
 import pytest
 
@@ -74,3 +76,14 @@ def test_a_time_limit_interrupts_another_thread():
     thread.start()
     thread.join(30)
     assert caught
+
+
+def test_a_library_cannot_import_a_file_beside_an_agent_but_the_agent_finds_its_package(tmp_path, monkeypatch):
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    (tmp_path / "own_package").mkdir()
+    files = {"plain": "import beside as Rule", "beside": "", "optional": "", "user": "import own_package.part as Rule"}
+    for name, text in (files | {"own_package/part": ""}).items():
+        (tmp_path / f"{name}.py").write_text(text)
+    load_object(f"{tmp_path}/plain.py:Rule")
+    assert find_spec("optional") is None
+    assert load_object(f"{tmp_path}/user.py:Rule").__name__ == "own_package.part"

@@ -26,6 +26,7 @@ def command(
     A packed scenario can be opened by `article4 play FILE` and every other command that takes a scenario.
 
     Results become a replication archive, with everything that `article4 unpack --verify` needs to reproduce them.
+    Other files in the folder stay out. The command lists what it packed and what it left.
     """
     if not worlds and _means_scenario(folder, out):
         return pack_world.command(folder, out)

@@ -8,6 +8,7 @@ import polars as pl
 import pytest
 
 from sim.cli.app import run_command_line
+from sim.experiments.batch.result_folders.claims import record_exports
 
 pytestmark = pytest.mark.extended
 
@@ -117,6 +118,16 @@ def test_large_and_deep_files_that_pack_writes_can_be_unpacked(results, tmp_path
     deep = shutil.copytree(results, tmp_path / "out") / "a/b/c/d/e"
     deep.mkdir(parents=True)
     (deep / "rows.csv").write_bytes(bytes(65_000_000))
+    record_exports(tmp_path / "out", [deep / "rows.csv"])
     assert run_command_line(["pack", str(tmp_path / "out")]) == 0
     assert run_command_line(["unpack", str(tmp_path / "out.zip"), "--out", str(tmp_path / "theirs")]) == 0
     assert (tmp_path / "theirs/results/a/b/c/d/e/rows.csv").stat().st_size == 65_000_000
+
+
+def test_each_folder_has_its_own_archive_and_pack_says_what_it_left(results, tmp_path, capsys):
+    for name in ("habit-0.2", "habit-0.8"):
+        (shutil.copytree(results, tmp_path / name) / "reply.txt").write_text("private")
+        assert run_command_line(["pack", str(tmp_path / name)]) == 0
+        packed, _, left = capsys.readouterr().err.partition("left out: ")
+        assert "runs.parquet" in packed and "reply.txt" in left
+    assert sorted(path.name for path in tmp_path.glob("*.zip")) == ["habit-0.2.zip", "habit-0.8.zip"]

@@ -123,5 +123,5 @@ def test_a_hindcast_stands_on_the_page_of_a_folder(files, capsys):
     assert run_command_line(["report", str(files / "out")]) == 0
     page = (files / "out" / "report.html").read_text(encoding="utf-8")
     assert "Forecast accuracy" in page and '<svg class="bands"' in page
-    assert f"article4 hindcast real-timeline --runs 5 --seed 1 --record {files / 'record.yaml'}" in page
+    assert "article4 hindcast real-timeline --runs 5 --seed 1 --record record.yaml" in page
     assert not re.search(r"https?://", page)

@@ -72,7 +72,7 @@ def test_the_page_is_whole_and_asks_for_nothing_outside(folder, part):
 
 
 def test_the_command_on_the_page_asks_for_the_same(folder):
-    batches = [f"article4 batch {folder.as_posix()}/{name}/scenario-used/scenario.yaml" for name in ("one", "two")]
+    batches = [f"article4 batch {folder.name}/{name}/scenario-used/scenario.yaml" for name in ("one", "two")]
     assert all(batch in page(folder) for batch in batches) and "article4 compare reproduced/one reproduced/two" in page(folder)
     card = {"scenario": {"id": "a"}, "overrides": ["x=1 2"], "seeds": {"first": 3, "runs": 9}, "crises": "drawn"}
     card |= {"uncertain": ["coding"], "series": False, "as_recorded_until": "2022-01-04"}
