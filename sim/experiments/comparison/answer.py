@@ -12,6 +12,7 @@ from sim.experiments.batch.answers.parts import Answer, Change, Share, Side
 from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
 from sim.experiments.batch.council.findings import completed_runs, is_historical, meaning_of
 from sim.experiments.batch.metadata_reader import read_summary
+from sim.experiments.comparison.batch_places import folder_at
 from sim.experiments.comparison.findings import Findings, all_findings
 from sim.experiments.comparison.gravity import crisis_key
 from sim.experiments.comparison.milestones import HELP
@@ -43,7 +44,8 @@ ASSUMPTIONS = {
 def summaries_of(out: Path, comparison: Data) -> dict[str, Data]:
     """Return the summaries of a comparison's batches, as far as they are still there. Raises BatchError if one is damaged."""
     names = [comparison["first"], *(other["scenario"] for other in comparison["others"])]
-    return {name: one for name in names if (one := read_summary(out / comparison.get("folders", {}).get(name, name)))}
+    places = comparison.get("folders", {})
+    return {name: one for name in names if (one := read_summary(folder_at(out, places.get(name, name))))}
 
 
 def comparison_answers(

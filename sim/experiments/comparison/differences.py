@@ -2,7 +2,6 @@
 
 import json
 import math
-import os
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
@@ -22,6 +21,7 @@ from sim.experiments.batch.render import comparison_blocks
 from sim.experiments.batch.request import FORMAT, json_text, sampled_inputs
 from sim.experiments.batch.result_folders.claims import derived_files, move_to_earlier_results
 from sim.experiments.batch.result_folders.kinds import COMPARISON
+from sim.experiments.comparison.batch_places import place_of
 from sim.experiments.formatting.tables import as_markdown
 from sim.utils.atomic_files import write_atomically
 from sim.utils.intervals import paired_difference, paired_shares
@@ -75,7 +75,7 @@ def compare_folders(
     comparison: dict[str, Any] = {"format": FORMAT, "first": names[0], "question": [*question], "others": others}
     comparison["rules"] = {name: rules_label(card) for name, card in cards.items()}
     if any(folder.resolve() != (out / name).resolve() for name, folder in folders.items()):
-        comparison["folders"] = {name: _seen_from(out, folder) for name, folder in folders.items()}
+        comparison["folders"] = {name: place_of(out, folder) for name, folder in folders.items()}
     texts = {
         COMPARISON_DATA: json_text(comparison),
         COMPARISON_TABLES: as_markdown(comparison_blocks(comparison), summary_title(comparison)),
@@ -94,14 +94,6 @@ def compare_folders(
 def summary_title(comparison: Mapping[str, Any]) -> str:
     """Return the title of `comparison.md`."""
     return f"{', '.join(other['scenario'] for other in comparison['others'])} against {comparison['first']}"
-
-
-def _seen_from(out: Path, folder: Path) -> str:
-    """Return the path of a folder relative to `out`, or its absolute path if it is on another drive."""
-    try:
-        return Path(os.path.relpath(folder, out)).as_posix()
-    except ValueError:
-        return folder.absolute().as_posix()
 
 
 def _card(folder: Path) -> dict[str, Any]:

@@ -12,6 +12,7 @@ from sim.experiments.batch.folder import Folder
 from sim.experiments.batch.request import Request
 from sim.experiments.batch.result_folders.claims import reason_to_stay, set_aside_results
 from sim.experiments.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP, ResultKind, compared_batches
+from sim.experiments.comparison.batch_places import folder_at
 from sim.experiments.drivers.display import Display
 from sim.experiments.sweep.runner import SweepPlan, holds_other_sweep
 from sim.utils.atomic_files import copy_atomically
@@ -43,7 +44,7 @@ def make_room_for_folders(out: Path, folders: Mapping[str, Path], display: Displ
     """Do as `make_room_for_batch` for a comparison of finished batches, given by name."""
     stored = (COMPARISON.read_marker(out) or {}).get("folders")
     paths = stored.values() if isinstance(stored, dict) else compared_batches(out)
-    is_other = [(out / str(path)).resolve() for path in paths] != [folder.resolve() for folder in folders.values()]
+    is_other = [folder_at(out, str(path)).resolve() for path in paths] != [folder.resolve() for folder in folders.values()]
     _make_room(out, COMPARISON, is_other, display)
 
 
