@@ -105,7 +105,8 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     described = [one for one in known.values() if one.is_listed or one.name in request.outcomes]
     titles = {one.name: one.title for one in described}
     design, digests = "file" if request.table else request.design, {name: start.digest for name, start in starts.items()}
-    options = {"format": FORMAT, "worlds": request.worlds, "table": request.table and str(request.table), "titles": titles}
+    files = [Path(world).name or world for world in request.worlds]  # their folders may name the user
+    options = {"format": FORMAT, "worlds": files, "table": request.table and request.table.name, "titles": titles}
     options |= {name: getattr(request, name) for name in ("vary", "points", "outcomes", "overrides", "crises")}
     options["given"] = {one.name: one.given for one in described if one.given}
     return PlannedSweep(
