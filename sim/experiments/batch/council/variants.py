@@ -1,5 +1,6 @@
 """What a variant changes, as far as a batch without its parent can tell, and what becomes of the states that it names."""
 
+import os
 from pathlib import Path
 from typing import Any
 
@@ -42,8 +43,11 @@ def describe_variant(loaded: LoadedScenario) -> Data:
     named += [state for state in scenario.states if ("states", state) in paths]
     is_shipped = not loaded.overrides and loaded.file is not None and shipped_id(loaded.file) is not None
     days = [day for name in events if (day := scenario.events[name].at)]
+    parent = parents if isinstance(parents, str) else parents[0]
+    if Path(parent).is_absolute() and loaded.file is not None:  # it would show the user's folders
+        parent = Path(os.path.relpath(Path(parent).resolve(), loaded.file.parent.resolve())).as_posix()
     return {
-        "parent": parents if isinstance(parents, str) else parents[0],
+        "parent": parent,
         "changes": changes,
         "events": [] if is_shipped else [name for name in events if name not in written.never and not _is_off(scenario, name)],
         "skipped": skipped_entries(loaded),
