@@ -8,6 +8,7 @@ import polars as pl
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import open_sink
 from sim.experiments.batch.parquet import column_names, scan_table
+from sim.experiments.batch.result_folders.kinds import BATCH, SWEEP
 from sim.experiments.formatting.tables import FORMULA, Block, spreadsheet_cell
 
 # File names follow the titles that these tables had when they were released.
@@ -61,7 +62,10 @@ def write_rows(folder: Path, target: Path) -> list[str]:
     """
     target.mkdir(parents=True, exist_ok=True)
     written = []
-    for table in sorted([*folder.glob("[!.]*.parquet"), *folder.glob("*/[!.]*.parquet")]):
+    # Exports go into archives, so a table of the user's own must not be among them.
+    folders = {folder, *(path.parent for kind in (BATCH, SWEEP) for path in folder.glob(f"*/{kind.marker}"))}
+    files = {one / name for one in folders for kind in (BATCH, SWEEP) for name in kind.names_in(one)}
+    for table in sorted(path for path in files if path.suffix == ".parquet"):
         name = "-".join([*table.relative_to(folder).parts[:-1], f"{table.stem}.csv"])
         headings = {column: spreadsheet_cell(column) for column in column_names(table)}
         truths = pl.selectors.boolean().cast(pl.String).str.to_uppercase()
