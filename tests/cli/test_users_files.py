@@ -176,7 +176,7 @@ def test_what_was_derived_from_replaced_results_is_set_aside(label):
     with zipfile.ZipFile("new.zip") as archive:
         names = {name.removeprefix("results/") for name in archive.namelist()}
         assert all(b"--seed 9" in archive.read(name) for name in archive.namelist() if name.endswith("report.html"))
-    assert not (derived - {"report.html"}) & names and "tables/notes.txt" in names
+    assert not (derived - {"report.html"}) & names and "tables/notes.txt" not in names
 
 
 def test_a_comparison_is_set_aside_with_one_of_its_batches():

@@ -149,7 +149,7 @@ def test_results_of_other_rules_are_not_resumed_compared_or_taken_from_the_cache
     row, played = next(iter(ResultFolder.read(copied).games.values())), []
     monkeypatch.setattr(runner, "play", lambda task: played.append(task.agent.name) or row)
     run_benchmark(f"{agents}:passes", copied, games=1, against=["autopilot"], fresh=True)
-    assert played == [f"{agents}:passes", "autopilot"] and len(ResultFolder.read(copied).games) == 1
+    assert played == [f"{agents.name}:passes", "autopilot"] and len(ResultFolder.read(copied).games) == 1
 
 
 def test_folders_that_are_foreign_damaged_or_in_use_are_refused(agents, copied, tmp_path):
@@ -244,10 +244,12 @@ def test_illegal_moves_are_counted_and_change_nothing_and_a_masked_agent_sees_no
                     seen.blind_copy()
             return "invade" if len(seen_so_far) <= 3 else "pass"
 
-    run_benchmark(Stubborn, tmp_path, games=1, masked=True, against=[])
+    told = []
+    run_benchmark(Stubborn, tmp_path, games=1, masked=True, against=[], progress=lambda _name, game, *_: told.append(game))
     (row,), plain = ResultFolder.read(tmp_path).games.values(), ResultFolder.read(passed[0]).games
     assert row.illegal == 3 and row.world == plain[row.game].world
-    assert "Stubborn played 'invade' as VAL in first-quarter, seed 20001, on 2000-11-01" in row.first_illegal
+    assert "Stubborn played 'invade' as VAL in first-quarter, seed 20001, on 2000-11-01" in told[0].first_illegal
+    assert row.first_illegal == told[0].first_illegal.replace("'invade'", "an illegal move")
     assert "Legal moves: pass, card-" in seen_so_far[1].refusal and seen_so_far[1].moves == seen_so_far[0].moves
     shown = json.dumps([(seen.text, seen.facts) for seen in seen_so_far])
     assert not [word for word in ("Valden", "VAL", "Foyle", "COMPACT", "2000-") if word in shown]
