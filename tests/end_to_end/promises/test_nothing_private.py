@@ -85,9 +85,9 @@ merge ~/out/parts --world ~/pact
 compare ~/pact ~/variant.yaml {FEW} --partings 1 --out ~/out/comparison
 compare ~/out/batch ~/out/parts --out ~/../elsewhere
 sweep ~/pact --table ~/points.csv {FEW} {AGENTS} --out ~/out/sweep
-hindcast ~/present.yaml {FEW} --agents KAZ=~/agent.py:Asker --record ~/record.yaml --events ~/none.yaml --report ~/out/batch --json
+hindcast ~/now.yaml {FEW} --agents KAZ=~/agent.py:Asker --record ~/record.yaml --events ~/none.yaml --report ~/out/batch --json
 hindcast ~/pact {FEW} --alliances ~/others.yaml --out ~/out/hindcast.json --page ~/out/hindcast.md
-forecast ~/present.yaml {FEW} --until 2027-06-30 --json
+forecast ~/now.yaml {FEW} --until 2027-06-30 --json
 report ~/out/batch --tables ~/out/batch/tables --rows ~/out/batch/rows
 report ~/out/sweep --figures ~/out/sweep/figures
 report ~/../elsewhere --out ~/../elsewhere/again.html
@@ -156,7 +156,7 @@ def prepare_the_slow_commands(home, monkeypatch):
     monkeypatch.setitem(SUITES, "quick-v1", Suite("short", "tutorial", (("first-quarter", "VAL"),), 1, 20_001))
     monkeypatch.setattr(ResponseSubject, "weights", ResponseSubject.weights[:2])
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(b'{"do": "start"}\n{"do": "save"}\n')))
-    (home / "present.yaml").write_text("format: 8\nextends: real-timeline\n", encoding="utf-8")
+    (home / "now.yaml").write_text("format: 8\nextends: real-timeline\n", encoding="utf-8")
     (home / "living.yaml").write_text(MINIMAL + "history: living\n", encoding="utf-8")
     record = find("real-timeline").parent / "record"
     for name, file, wanted in (
