@@ -13,6 +13,7 @@ from sim.experiments.batch.lock import hold_folder
 from sim.experiments.batch.request import Request
 from sim.experiments.batch.result_folders.claims import reason_to_stay, set_aside_results
 from sim.experiments.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP, ResultKind, compared_batches
+from sim.experiments.comparison.batch_places import folder_at
 from sim.experiments.drivers.display import Display
 from sim.experiments.sweep.runner import SweepPlan, holds_other_sweep
 from sim.utils.atomic_files import copy_atomically
@@ -48,7 +49,7 @@ def make_room_for_folders(out: Path, folders: Mapping[str, Path], display: Displ
     def is_other() -> bool:
         stored = (COMPARISON.read_marker(out) or {}).get("folders")
         paths = stored.values() if isinstance(stored, dict) else compared_batches(out)
-        return [(out / str(path)).resolve() for path in paths] != [folder.resolve() for folder in folders.values()]
+        return [folder_at(out, str(path)).resolve() for path in paths] != [folder.resolve() for folder in folders.values()]
 
     _make_room(out, COMPARISON, is_other, display, fresh)
 
