@@ -11,7 +11,7 @@ OPENS_CRISIS = ("crisis", "war")
 
 
 def own_entries(loaded: LoadedScenario) -> dict[str, list[str]]:
-    """Return the crises and measures that overrides or a variant's own files write. A variant inherits events.
+    """Return the crises, measures and questions that overrides or a variant's own files write. A variant inherits events.
 
     A variant without a crisis of its own is about that of the nearest variant which it extends. The copy of a variant in a
     result folder has the entries of its original.
@@ -28,7 +28,7 @@ def _written_in(loaded: LoadedScenario, files: Collection[str]) -> dict[str, lis
         for name, event in scenario.events.items()
         if event.crisis is not None or any(type(body).key in OPENS_CRISIS for body in bodies(event.do))
     ]
-    entries = {"events": crises, "measures": [*scenario.measures]}
+    entries = {"events": crises, "measures": [*scenario.measures], "questions": [*scenario.questions]}
     own, noted = written_paths(loaded, files, entries), read_origin_note(loaded, "own")
     own |= {(section, name) for section in entries if isinstance(ids := noted.get(section), list) for name in map(str, ids)}
     sections = {section: [name for name in names if (section, name) in own] for section, names in entries.items()}

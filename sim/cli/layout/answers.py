@@ -6,7 +6,7 @@ from typing import NamedTuple
 from rich.cells import set_cell_size
 
 from sim.cli.layout.wrapping import columns, wrap
-from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Member, Moment, Reaction, Share
+from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Member, Moment, OwnQuestion, Reaction, Share
 from sim.experiments.batch.answers.words import counted, roughly, short_title
 from sim.experiments.formatting.numbers import percentage
 from sim.utils.escaping import for_terminal, single_line
@@ -30,6 +30,19 @@ class Line(NamedTuple):
 
 def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> list[Line]:
     """Return the fullest layout of an answer that fits in `height` lines of `WIDTH`. A narrower screen gets the same content."""
+    own = [one for one in answer.own_questions if not answer.sentence.startswith((f"{one.title} in ", f"{one.title}: "))]
+    titles = {one.title for one in own}
+    answer = answer._replace(own_questions=own, changes=[one for one in answer.changes if one.title not in titles])
+    most = min(len(own), HEIGHT)
+    layouts = [(one, (*cut, causes, most)) for one, cut in _sizes(answer) for causes in range(MOST_CAUSES, 0, -1)]
+    shortest, least = layouts[-1]
+    layouts += [(shortest, (*least[:4], asked)) for asked in range(most - 1, 0, -1)]  # the author's questions give way last
+    shown, cut = next((one for one in layouts if len(_Layout(one[0], WIDTH).lines(*one[1])) <= height), layouts[-1])
+    return _Layout(shown, min(width, WIDTH)).lines(*cut)
+
+
+def _sizes(answer: Answer) -> list[tuple[Answer, tuple[int, int, bool]]]:
+    """Return ever shorter forms of an answer, each with its rows, its measures and whether it has gaps."""
     rows, measures = (
         max(len(answer.crises), len(answer.members), len(answer.changes), len(_events(answer)), 3 * len(answer.reactions) - 2, 1),
         len(answer.measures),
@@ -44,9 +57,10 @@ def answer_lines(answer: Answer, width: int = WIDTH, height: int = HEIGHT) -> li
     if answer.members:  # who votes and comes matters more than the world's questions and the last of many facts
         terse = _with_short_prose(answer._replace(questions=""))
         sizes = [(one, cut) for cut in cuts for one in (answer, terse)] + [(terse._replace(ending=""), cuts[-1])]
-    layouts = [(one, (*cut, causes)) for one, cut in sizes for causes in range(MOST_CAUSES, 0, -1)]
-    shown, cut = next((one for one in layouts if len(_Layout(one[0], WIDTH).lines(*one[1])) <= height), layouts[-1])
-    return _Layout(shown, min(width, WIDTH)).lines(*cut)
+    elif answer.own_questions:  # the inherited questions give way to them, and the few gravest events do not
+        terse = _with_short_prose(brief._replace(questions=""))
+        sizes = [(one, cut) for one, cut in sizes if cut[0] >= fewest] + [(terse, cut) for cut in cuts]
+    return sizes
 
 
 def _with_short_prose(answer: Answer) -> Answer:
@@ -54,6 +68,10 @@ def _with_short_prose(answer: Answer) -> Answer:
     while answer.facts and len(wrap(_prose(answer), WIDTH)) > PROSE:
         answer = answer._replace(facts=answer.facts[:-1])
     return answer
+
+
+def _with_short_title(question: OwnQuestion) -> OwnQuestion:
+    return question._replace(title=short_title(question.title, 2 * WIDTH))
 
 
 def _prose(answer: Answer) -> str:
@@ -84,8 +102,8 @@ class _Layout:
     def __init__(self, answer: Answer, width: int) -> None:
         self.answer, self.width = answer, width
 
-    def lines(self, rows: int, measures: int, has_gaps: bool, causes: int) -> list[Line]:
-        """Return the screen with so many rows, measures and causes of events."""
+    def lines(self, rows: int, measures: int, has_gaps: bool, causes: int, asked: int) -> list[Line]:
+        """Return the screen with so many rows, measures, causes of events and questions of the author."""
         answer, gap = self.answer, [Line()] * has_gaps
         steps = [f"{one.step:<8}{_bar(one.share)} {one.number:>6}  {one.caption}" for one in answer.figures if one.step]
         body = [*self._members(rows), *self._ends()]
@@ -101,12 +119,14 @@ class _Layout:
         ]
         more = {"more change": len(events[rows:]) + len(changes) - len(shown), "more measure": len(answer.measures[measures:])}
         more["more added event"] = sum(one.is_own for one in answer.crises[rows:])
+        more["more question"] = len(answer.own_questions[asked:])
         more["more warning"] = len(answer.warnings[MOST_WARNINGS:])
         rest = " and ".join(counted(count, noun) for noun, count in more.items() if count)
         return [
             *self._text(answer.question, 2),
             Line(),
             *self._text(answer.changed, 2),
+            *self._text(" ".join(str(_with_short_title(one)) for one in answer.own_questions[:asked])),
             *(line._replace(is_bold=True) for line in self._text(answer.sentence, 3)),
             *(line for text in answer.warnings[:MOST_WARNINGS] for line in self._text(f"Warning: {text}", 3, hanging=2)),
             *self._text(" ".join(answer.limits), 3),

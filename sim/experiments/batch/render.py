@@ -5,6 +5,7 @@ from typing import Any
 
 from sim.experiments.batch.agent_records import agent_options
 from sim.experiments.batch.answers.batch import own_crisis_block
+from sim.experiments.batch.answers.questions import changing_overrides, own_ids
 from sim.experiments.batch.council.findings import CLASSES, appeals_block, crises_block, findings_block, usual_dates
 from sim.experiments.batch.request import sampled_inputs, seed_span
 from sim.experiments.formatting.numbers import humanise, number, percentage, with_interval
@@ -39,11 +40,14 @@ def dated_appeals(summary: Data) -> list[tuple[str, Data]]:
 
 def blocks(summary: Data) -> list[Block]:
     """Return all non-empty tables of a summary."""
+    questions, has_own = _questions(summary), bool(own_ids(summary))
     made = [
+        *[questions] * has_own,
         own_crisis_block(summary),
         findings_block(summary),
         crises_block(summary),
         appeals_block(summary),
+        *[questions] * (not has_own),
         endings_of(summary),
         _membership(summary),
         _years(summary),
@@ -71,8 +75,8 @@ def headline(summary: Data) -> str:
     if sampled_inputs(summary):
         drawn = {"coding": "coded quantities", "parameters": "decision weights"}
         line += f", {' and '.join(drawn[word] for word in sampled_inputs(summary))} sampled from their ranges"
-    if summary["overrides"]:
-        line += f", with {', '.join(summary['overrides'])}"
+    if overrides := changing_overrides(summary):
+        line += f", with {', '.join(overrides)}"
     if agents := agent_options(summary):
         line += f", agents {', '.join(agents)}"
     if faulted:
@@ -242,6 +246,13 @@ def endings_of(summary: Data) -> Block:
     return Block("Endings", note + _about_ignorance(summary), ("ending", "share of runs", "id"), rows, texts=(0, 2))
 
 
+def _questions(summary: Data) -> Block:
+    entries = sorted(summary.get("questions", ()), key=lambda entry: entry["name"] not in own_ids(summary))
+    rows = [(entry["meaning"], _valued(entry), entry["name"]) for entry in entries]
+    note = "The share of runs in which each of the scenario's `questions` holds."
+    return Block("Questions", note + _about_ignorance(summary), ("question", "share of runs", "id"), rows, texts=(0, 2))
+
+
 def _faults(summary: Data) -> Block:
     rows = [(fault, f"{count:,}") for fault, count in summary["faults"].items()]
     lost = summary["counts"]["lost_deployments"]
@@ -264,7 +275,9 @@ def comparison_blocks(comparison: Data) -> list[Block]:
             note += " After the semicolon: the range of the difference for 90 % of parameter samples."
         if warning := rules_warning(comparison, other["scenario"]):
             note += f" {warning}"
-        rows = [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["statistics"]]
+        questions = sorted(other.get("questions", ()), key=lambda entry: not entry.get("is_own"))
+        rows = [(f"question: {entry['meaning']}", *_compared(entry), "") for entry in questions]
+        rows += [(entry["name"], *_compared(entry), entry["unit"]) for entry in other["statistics"]]
         own = (*other["measures"], *other.get("crises", ()))
         rows += [(_paired_name(entry, other["runs"]), *_compared(entry), entry["unit"]) for entry in own]
         rows += [(f"{entry['state']} a member at the end", *_compared(entry), "") for entry in other["members"]]
@@ -286,7 +299,7 @@ def unpaired_blocks(other: Mapping[str, Any], most: int | None = None) -> list[B
     for entry in other.get("unpaired", ()):
         title = (entry["meaning"] or entry["name"]) + (f", given {entry['given']}" if entry.get("given") else "")
         rows.setdefault(entry["scenario"], []).append((title, _valued(entry), entry["unit"]))
-    note = "Not compared. To compare a measure, declare it in both scenarios."
+    note = "Not compared. To compare a measure, define it alike in both scenarios."
     return [
         Block(
             f"Measured only in {name}" + (f" ({most} of {len(own)})" if own[:most] != own else ""),

@@ -8,7 +8,6 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.crisis_outcomes import shared_titles
-from sim.experiments.batch.measures import scenario_questions
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.request import FORMAT
 from sim.experiments.batch.serialisation import as_data
@@ -18,6 +17,7 @@ from sim.experiments.comparison.differences import DerivedOutcomes, RunTable, co
 from sim.experiments.comparison.findings import Findings, chain_name, labels_of
 from sim.experiments.comparison.influences import TheChange
 from sim.experiments.comparison.milestones import MOVED, OTHER, MilestoneReader
+from sim.experiments.comparison.outcome_names import outcomes_of_scenario, unlike
 from sim.experiments.comparison.story.evidence import evidence, read_pair
 from sim.experiments.comparison.story.story import Story
 from sim.experiments.comparison.story.wording import Wording
@@ -52,7 +52,6 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
     """
     after = scan_table(folder / "runs.parquet").head(pairs).collect()
     simulator = PointSimulator.of(parent, None, ())
-    simulator = simulator._replace(measures=(*simulator.measures, *scenario_questions(parent.scenario)))
     before = pl.concat(simulator.runs(part["seed"].to_numpy().astype(np.uint64)) for part in after.iter_slices(AT_A_TIME))
     entries = [(one.section, one._asdict()) for one in simulator.measures]
     described = summary | {
@@ -67,7 +66,7 @@ def compare_with_parent(parent: Start, variant: Start, folder: Path, summary: Da
         RunTable(PARENT, before.columns, before.get_column, described),
         RunTable(VARIANT, after.columns, after.get_column, summary),
     )
-    other = compare_runs(*tables, DerivedOutcomes((), {}))
+    other = compare_runs(*tables, DerivedOutcomes((), {}), unlike(*map(outcomes_of_scenario, (parent, variant))))
     explained = {"summary": "", "is_complete": True, "changes": as_data(scenario_changes(parent.scenario, variant.scenario))}
     change = _change(parent, variant)
     read = [*_pairs(change, after["seed"].to_list())]

@@ -9,6 +9,7 @@ from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.batch import batch_answer, changed_sentence
 from sim.experiments.batch.answers.crisis import CrisisWords, help_shares
 from sim.experiments.batch.answers.parts import Answer, Change, Share, Side
+from sim.experiments.batch.answers.questions import changing_overrides
 from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
 from sim.experiments.batch.council.findings import completed_runs, is_historical, meaning_of
 from sim.experiments.batch.metadata_reader import read_summary
@@ -16,6 +17,7 @@ from sim.experiments.comparison.findings import Findings, all_findings
 from sim.experiments.comparison.gravity import crisis_key
 from sim.experiments.comparison.milestones import HELP
 from sim.experiments.comparison.outcomes import COUNT, NOTABLE, SHARE, Outcome
+from sim.experiments.comparison.story.questions import own_questions
 from sim.experiments.comparison.story.story import Story, interval_words
 from sim.experiments.comparison.story.wording import Wording
 from sim.experiments.formatting.numbers import humanise, percentage
@@ -89,6 +91,7 @@ class _Comparison:
             limits=[*story.limits(sentence)],
             ending="" if findings.asked or story.is_declined or self._is_history() else self._ending(sentence),
             language=self.language,
+            own_questions=[*own_questions(findings, story.questions, self.wording)],
         )
 
     def _is_total(self, outcome: Outcome) -> bool:
@@ -125,7 +128,7 @@ class _Comparison:
         changes = [re.sub(r"^Added \((\d{4})[-\d]*\): (.*)", r"\2 (\1)", one["text"]) for one in self.explained["changes"]]
         changes = [re.sub(r"^Cancelled: (.*)", r"“\1” is cancelled", text.removeprefix("Changed: ")) for text in changes]
         is_parent = self.after.get("variant", {}).get("parent") == self.before.get("scenario", {}).get("id", "")
-        if self.explained["summary"] and is_parent and self.after["overrides"] == self.before["overrides"]:
+        if self.explained["summary"] and is_parent and changing_overrides(self.after) == changing_overrides(self.before):
             return f"Changed: {self.explained['summary']}"
         return changed_sentence(changes or self.findings.changes(0))
 

@@ -12,7 +12,7 @@ from sim.experiments.batch.layout import SCENARIO_COPY
 from sim.experiments.batch.metadata_reader import read_summary
 from sim.experiments.batch.parquet import column_names, read_table, scan_table
 from sim.experiments.comparison.differences import DerivedOutcomes, read_column
-from sim.experiments.comparison.outcome_names import CRISES, NamedOutcome, by_name, outcomes_of_batch
+from sim.experiments.comparison.outcome_names import CRISES, NamedOutcome, by_name, outcomes_of_batch, unlike
 from sim.scenario.build import Start
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
@@ -52,10 +52,17 @@ class ComparedBatches:
         summaries = {folder: read_summary(folder) for folder in self.folders.values()}
         if missing := [folder for folder, summary in summaries.items() if summary is None]:
             raise BatchError(f"{missing[0]} holds no finished batch; article4 batch writes one")
+        scenarios = {name: start.scenario for name, start in self.scenarios.items()}
         return [
-            [*outcomes_of_batch(summaries[folder] or {}, column_names(folder / "runs.parquet"))]
-            for folder in self.folders.values()
+            [*outcomes_of_batch(summaries[folder] or {}, column_names(folder / "runs.parquet"), scenarios.get(name))]
+            for name, folder in self.folders.items()
         ]
+
+    @cached_property
+    def unlike(self) -> dict[str, set[str]]:
+        """The columns that each batch but the baseline defines differently from it."""
+        first, *others = self.stored_outcomes
+        return {name: unlike(first, other) for name, other in zip([*self.folders][1:], others, strict=True)}
 
     @cached_property
     def outcomes(self) -> dict[str, NamedOutcome]:

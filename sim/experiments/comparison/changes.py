@@ -8,12 +8,13 @@ from pydantic_core import to_jsonable_python
 
 from sim.experiments.formatting.numbers import humanise
 from sim.narration.event_labels import describe_characters, label_untitled_event
+from sim.rules.vocab.history import CHARACTERS
 from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.merging.crisis_defaults import derived_keys
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.merging.voting import AMENDMENT
 from sim.scenario.models.effects import bodies
-from sim.scenario.models.effects.diplomacy import Leader
+from sim.scenario.models.effects.diplomacy import RULERS, Leader
 from sim.scenario.models.effects.seats import Join
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
@@ -98,7 +99,25 @@ def _edit_words(first: Scenario, second: Scenario, name: str, path: tuple[str, .
         return f"{path[1]} {english(second.states[new].name)} instead of {english(first.states[old].name)}"
     if path == ("at",) and None not in (old, new):
         return f"on {new} instead of {old}"
+    if path == ("do",) and (edits := [*_edited_effects(old, new)]):
+        return ", ".join(edits)
     return _from_to(".".join(path) + ":", old, new)
+
+
+def _edited_effects(old: Any, new: Any) -> Iterator[str]:
+    """Yield each edit of two lists that have the same kinds of effect in the same order, and nothing for any others."""
+    if not (isinstance(old, list) and isinstance(new, list)) or not all(isinstance(one, dict) for one in (*old, *new)):
+        return
+    if [{*one} - {"if"} for one in old] == [{*one} - {"if"} for one in new]:
+        for path, was, now in (edit for pair in zip(old, new, strict=True) for edit in _different_leaves(*pair, ("do",))):
+            if path[-2:] == ("leader", "character"):
+                yield f"{_ruler(now)} instead of {_ruler(was)}"
+            else:
+                yield from [*_edited_effects(was, now)] or [_from_to(humanise(" ".join(path[1:])), was, now)]
+
+
+def _ruler(character: str | None) -> str:
+    return str(RULERS[CHARACTERS.index(character)]) if character else "a ruler without a character"
 
 
 def _agree(first: Any, second: Any) -> bool:

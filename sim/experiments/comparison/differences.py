@@ -3,7 +3,7 @@
 import json
 import math
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import polars as pl
 
+from sim.experiments.batch.answers.questions import own_ids
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.files import write_error_message
 from sim.experiments.batch.layout import FINDINGS
@@ -24,7 +25,7 @@ from sim.experiments.batch.result_folders.claims import derived_files, move_to_e
 from sim.experiments.batch.result_folders.kinds import COMPARISON
 from sim.experiments.formatting.tables import as_markdown
 from sim.utils.atomic_files import write_atomically
-from sim.utils.intervals import paired_difference, paired_shares
+from sim.utils.intervals import Difference, paired_difference, paired_shares
 
 MEMBER = "member_"
 """Prefix of the `runs.parquet` columns that say whether a state is a member at the end."""
@@ -42,7 +43,7 @@ class DerivedOutcomes(NamedTuple):
 
 
 class RunTable(NamedTuple):
-    """One scenario's runs. Of the `summary`, only its statistics, measures, endings and questions are read."""
+    """One scenario's runs. Of the `summary`, only its outcomes and the ids of its `own` entries are read."""
 
     name: str
     columns: Sequence[str]
@@ -51,7 +52,11 @@ class RunTable(NamedTuple):
 
 
 def compare_folders(
-    out: Path, folders: Mapping[str, Path], derived: DerivedOutcomes | None = None, question: Sequence[str] = ()
+    out: Path,
+    folders: Mapping[str, Path],
+    derived: DerivedOutcomes | None = None,
+    question: Sequence[str] = (),
+    unlike: Mapping[str, Collection[str]] | None = None,
 ) -> dict[str, Any]:
     """Compare finished batches with the first one and write the comparison.
 
@@ -60,6 +65,7 @@ def compare_folders(
         folders: The result folders by display name, baseline first.
         derived: Further outcomes, which are stored under `crises`.
         question: The names of the outcomes that the user asked about.
+        unlike: The columns that each batch defines differently from the first.
 
     Returns:
         The contents of `comparison.json`.
@@ -71,7 +77,10 @@ def compare_folders(
     cards = {name: _card(folder) for name, folder in folders.items()}
     files = [folders[name] / "runs.parquet" for name in names]
     derived = derived or DerivedOutcomes((), {})
-    others = [_against(files[0], file, (names[0], name), derived) for file, name in zip(files[1:], names[1:], strict=True)]
+    others = [
+        _against(files[0], file, (names[0], name), derived, (unlike or {}).get(name, ()))
+        for file, name in zip(files[1:], names[1:], strict=True)
+    ]
     comparison: dict[str, Any] = {"format": FORMAT, "first": names[0], "question": [*question], "others": others}
     comparison["rules"] = {name: rules_label(card) for name, card in cards.items()}
     if any(folder.resolve() != (out / name).resolve() for name, folder in folders.items()):
@@ -123,7 +132,9 @@ def _keep_earlier(out: Path, comparison: Mapping[str, Any]) -> None:
         move_to_earlier_results(out, [*derived_files(out), *COMPARISON.names_in(out)])
 
 
-def _against(first: Path, second: Path, names: tuple[str, str], derived: DerivedOutcomes) -> dict[str, Any]:
+def _against(
+    first: Path, second: Path, names: tuple[str, str], derived: DerivedOutcomes, unlike: Collection[str]
+) -> dict[str, Any]:
     """Return `compare_runs` for two stored tables."""
     if not read_column(first, "seed").equals(read_column(second, "seed")):
         raise BatchError(f"{first} and {second} do not hold the same seeds")
@@ -133,13 +144,17 @@ def _against(first: Path, second: Path, names: tuple[str, str], derived: Derived
         raise damaged(first.parent / FINDINGS)
     sides = zip(names, (first, second), (summary, read_summary(second.parent) or {}), strict=True)
     before, after = (RunTable(name, column_names(file), partial(read_column, file), own) for name, file, own in sides)
-    return compare_runs(before, after, derived)
+    return compare_runs(before, after, derived, unlike)
 
 
-def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) -> dict[str, Any]:
-    """Return a scenario's item of `others` in `comparison.json`, over the seeds that failed in neither table."""
+def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes, unlike: Collection[str]) -> dict[str, Any]:
+    """Return a scenario's item of `others` in `comparison.json`, over the seeds that failed in neither table.
+
+    The columns in `unlike` answer different expressions in the two tables, and are not paired.
+    """
     names, summary, second_summary = (first.name, second.name), first.summary, second.summary
-    columns, sound = [{*first.columns}, {*second.columns}], ~(first.read("faulted") | second.read("faulted"))
+    columns = [{*table.columns}.difference(unlike) for table in (first, second)]
+    sound = ~(first.read("faulted") | second.read("faulted"))
     seeds = first.read("seed") if "parameters" in sampled_inputs(summary) else None
     compared = partial(_paired, sound=sound, seeds=seeds)
 
@@ -177,13 +192,7 @@ def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) ->
         if derived.values.keys() >= set(names)
     ]
     found = {"statistics": rows, "measures": measures, "members": members, "endings": endings, "crises": crises}
-    asked = {entry["name"]: entry["about"] for entry in summary.get("questions", ())}
-    found["questions"] = [
-        {key: entry[key] for key in ("name", "meaning", "about", "date", "state")}
-        | paired(QUESTION + entry["name"], sort="share")
-        for entry in second_summary.get("questions", ())
-        if asked.get(entry["name"]) == entry["about"]  # two worlds may use one id for different questions
-    ]
+    found["questions"] = [*_questions(summary, second_summary, columns[0] & columns[1], partial(paired, sort="share"))]
     unpaired = [
         {"scenario": names[side], **entry}
         for side, own in ((1, second_summary), (0, summary))
@@ -192,6 +201,20 @@ def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes) ->
     ]
     found |= {"unpaired": unpaired} if unpaired else {}
     return {"scenario": names[1], "runs": int(sound.sum()), **found}
+
+
+def _questions(
+    first: Mapping[str, Any], second: Mapping[str, Any], shared: Collection[str], paired: Callable[[str], dict[str, Any]]
+) -> Iterator[dict[str, Any]]:
+    """Yield the questions of two summaries. One whose column is not `shared` has the share of one side, and no difference."""
+    own, after = {*own_ids(first), *own_ids(second)}, second.get("questions", ())
+    only_before = [one for one in first.get("questions", ()) if all(one["name"] != other["name"] for other in after)]
+    for side, entries in (("second", after), ("first", only_before)):
+        for entry in entries:
+            column = QUESTION + entry["name"]
+            alone = dict.fromkeys(("first", "second", *Difference._fields)) | {"n": 0, side: entry["value"]}
+            labels = {key: entry[key] for key in ("name", "meaning", "about", "date", "state")}
+            yield labels | {"is_own": entry["name"] in own} | (paired(column) if column in shared else alone)
 
 
 def _comparable_endings(first: Mapping[str, Any], second: Mapping[str, Any]) -> dict[str, str]:

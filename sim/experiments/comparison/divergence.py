@@ -97,10 +97,10 @@ def chronicle(start: Start, seed: int, changed: frozenset[str] = frozenset()) ->
         names = names.with_renames(part.events)
         for place, (_, day, number, who, whom, organisation, subject, detail, _) in enumerate(part.events.tolist()):
             kind = EVENTS[number]
-            if number == kinds.E_HAPPENED:
+            if number in (kinds.E_HAPPENED, kinds.E_CHOSEN):
                 script, script_day = names.events[subject] if subject < len(names.events) else "", day
                 direct = {brought for key in effects[subject] for brought in BRINGS.get(key, ())} if script in changed else set()
-                if script in changed or not names.words("events", script):
+                if script in changed or (number == kinds.E_HAPPENED and not names.words("events", script)):
                     continue
             if kind.is_quiet or number in WRITTEN or (day == script_day and number in direct):
                 continue

@@ -12,6 +12,7 @@ from sim.experiments.batch.agent_records import agent_options
 from sim.experiments.batch.answers.markdown import with_answers
 from sim.experiments.batch.crisis_outcomes import shared_titles
 from sim.experiments.batch.files import write_error_message
+from sim.experiments.batch.measures import QUESTION
 from sim.experiments.batch.metadata_reader import read_json, read_run_metadata, read_summary
 from sim.experiments.batch.parquet import read_table
 from sim.experiments.batch.request import FORMAT, json_text, sampled_inputs
@@ -25,7 +26,7 @@ from sim.experiments.comparison.differences import COMPARISON_TABLES, CONSEQUENC
 from sim.experiments.comparison.findings import Findings, all_findings, chain_name, labels_of
 from sim.experiments.comparison.influences import TheChange
 from sim.experiments.comparison.milestones import MOVED, Key, MilestoneReader
-from sim.experiments.comparison.outcome_names import CRISES, NamedOutcome
+from sim.experiments.comparison.outcome_names import A_QUESTION, CRISES, NamedOutcome
 from sim.experiments.comparison.pair_search import CONDITION
 from sim.experiments.comparison.paths import search_pair
 from sim.experiments.comparison.stored_milestones import StoredMilestones
@@ -34,7 +35,9 @@ from sim.experiments.comparison.summary import comparison_summary
 from sim.experiments.comparison.tracing import Question, about_expression, about_milestone, trace
 from sim.experiments.sweep.worker import PointSimulator
 from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.readings import AT_DAY, AT_END
 from sim.scenario.build import Start
+from sim.scenario.models.readings import readings_of
 from sim.utils.atomic_files import write_atomically
 
 MOST_CONTROLS = 100
@@ -205,7 +208,8 @@ def _questions(
             yield chain_name(tally.key), Question(seeds.tolist(), about_milestone(tally.key, int(sign > 0)))
     for outcome in (one for one in findings.outcomes if one.is_clear and one.name in batches.outcomes):
         named = batches.outcomes[outcome.name]
-        if (read := _reading(named, batches.starts[findings.name])) is not None:
+        is_told = named.kind != A_QUESTION or named.name in findings.question  # the events behind the others are traced
+        if is_told and (read := _reading(named, batches.starts[findings.name])) is not None:
             seeds, changes, _ = _outcome_headline(batches, (findings.first, findings.name), named)
             yield outcome.name, Question(seeds[changes * outcome.value > 0].tolist(), about_expression(*read))
 
@@ -216,6 +220,10 @@ def _reading(outcome: NamedOutcome, start: Start) -> tuple[str, int] | None:
     if outcome.kind == CRISES:
         word = "fired" if not aspect else "granted" if aspect in ("upheld", "troops") else "outcome"
         return (f"{word}({event})", NEVER) if start.names.knows("events", event) else None
+    if outcome.kind == A_QUESTION:
+        path = ("questions", outcome.name.removeprefix(QUESTION))
+        reading = next(one for one in readings_of(start.scenario) if one.path[:2] == path)
+        return (reading.text, reading.day) if reading.way in (AT_END, AT_DAY) else None
     if (measure := start.scenario.measures.get(outcome.name)) is not None:
         day = measure.when.toordinal() if isinstance(measure.when, date) else NEVER if measure.when == "end" else None
         return None if day is None else (measure.expression, day)

@@ -1,7 +1,7 @@
 """A 2x2 factorial comparison: the main effects of two changes and their interaction."""
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -10,7 +10,7 @@ import polars as pl
 
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.layout import FINDINGS
-from sim.experiments.batch.measures import COLUMN, ENDING
+from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
 from sim.experiments.batch.parquet import column_names, read_table
 from sim.experiments.batch.statistics import STATISTICS
 from sim.experiments.comparison.differences import DerivedOutcomes
@@ -34,12 +34,13 @@ class FactorialEffect(NamedTuple):
     interaction: Difference
 
 
-def effects(batches: Mapping[str, Path], derived: DerivedOutcomes) -> list[FactorialEffect]:
-    """Return the effects on every statistic, measure and ending that all four batches have.
+def effects(batches: Mapping[str, Path], derived: DerivedOutcomes, unlike: Collection[str] = ()) -> list[FactorialEffect]:
+    """Return the effects on every statistic, measure, ending and question that all four batches have.
 
     Args:
         batches: The folders, by name, with neither change, the first, the second and both.
         derived: Further outcomes. They are left out unless all four have them.
+        unlike: The columns that the four do not define alike.
 
     Raises:
         BatchError: The batches have different seeds.
@@ -50,7 +51,8 @@ def effects(batches: Mapping[str, Path], derived: DerivedOutcomes) -> list[Facto
     summary = json.loads((folders[0] / FINDINGS).read_text(encoding="utf-8"))
     outcomes += [(COLUMN + entry["name"], entry["name"], entry["unit"]) for entry in summary["measures"]]
     outcomes += [(f"{ENDING}_{entry['name']}",) * 2 + ("share",) for entry in summary.get("endings", ())]
-    known = set.intersection(*(set(column_names(file)) for file in files))
+    outcomes += [(QUESTION + entry["name"],) * 2 + ("share",) for entry in summary.get("questions", ())]
+    known = set.intersection(*(set(column_names(file)) for file in files)).difference(unlike)
     frames = [read_table(file, columns=["seed", *(c for c, _, _ in outcomes if c in known)]) for file in files]
     if any(not frame["seed"].equals(frames[0]["seed"]) for frame in frames[1:]):
         raise BatchError(f"the batches in {', '.join(map(str, folders))} do not hold the same seeds")

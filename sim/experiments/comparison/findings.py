@@ -85,7 +85,7 @@ class Findings:
         statements = []
         for name, stored in self.question.items():
             if stored is None:
-                statements.append(Statement(f"{name}: not compared, because only one of these two scenarios has it."))
+                statements.append(Statement(f"{name}: not compared, because these two scenarios do not define it alike."))
             else:
                 outcome = stored.outcome()
                 statements.append(Statement(stored.without_value()) if outcome is None else self._statement(outcome))
@@ -146,7 +146,7 @@ class Findings:
 
     def weight(self, entry: Data) -> float:
         """Return the gravity of an item of the chain. A seat counts in the alliance, and wherever a question asks about it."""
-        asked = (name for one in self.compared.get("questions", ()) for name in one["about"])
+        asked = (name for one in self.compared.get("questions", ()) if one["n"] for name in one["about"])
         weight = weight_of_milestone(entry, self.crises, {self.focus, *asked} if self.focus else ())
         return weight * (MINOR if entry["event"] in self.explained.get("minor", ()) else 1.0)
 

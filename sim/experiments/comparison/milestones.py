@@ -84,7 +84,7 @@ class MilestoneReader:
     def __init__(self, start: Start, shared: Mapping[str, str] | None = None) -> None:
         self.start, self.names, self._shared = start, start.names, shared or {}
         self._effects = effects_of(start.scenario, start.names)
-        self._brings = [frozenset(kind for effect in effects for kind in BRINGS.get(effect, ())) for effects in self._effects]
+        self.brings = [frozenset(kind for effect in effects for kind in BRINGS.get(effect, ())) for effects in self._effects]
         self._events = [*map(self._describe_event, range(len(self._effects)))]
         self.wars = {name: day.toordinal() for name, day in recorded_wars(start).items()}
         """The date of each recorded war, from which living history may move it."""
@@ -135,7 +135,7 @@ class MilestoneReader:
         for row in map(Row._make, rows[np.isin(rows["kind"], (*READ, *CAUSES) if with_causes else READ)].tolist()):
             cause = script if script is not None and script.day == row.day and row.kind in brought else None
             if row.kind == kinds.E_HAPPENED and row.subject < len(self._effects):  # the rest only end other events
-                script, brought = self._scripted(row), self._brings[row.subject]
+                script, brought = self._scripted(row), self.brings[row.subject]
                 has_title = bool(self.names.words("events", script.event)) and self._effects[row.subject].isdisjoint(NAMES_ITSELF)
                 if with_causes or script.category != OTHER or (has_title and brought.isdisjoint(SEAT_CHANGES)):
                     yield script  # changes of membership follow as rows
@@ -162,7 +162,7 @@ class MilestoneReader:
 
     def _describe_event(self, index: int) -> tuple[str, str, str, str]:
         """Return an event's id and category, its title for all runs, and that for a run in which `presumes` holds."""
-        name, brings = self.names.events[index], self._brings[index]
+        name, brings = self.names.events[index], self.brings[index]
         # A recorded attack may open no crisis, as when a territory is taken without a fight.
         is_attack = history.NO_RISK < self.start.setting.recorded["risk"][index] <= history.WAR
         is_government = not brings.isdisjoint((kinds.E_LEADER, kinds.E_LEADER_LEFT))

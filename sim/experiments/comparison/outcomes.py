@@ -4,7 +4,8 @@ import math
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-from sim.experiments.batch.measures import ENDING
+from sim.experiments.batch.answers.parts import OwnQuestion
+from sim.experiments.batch.measures import ENDING, QUESTION
 from sim.experiments.comparison.differences import MEMBER
 from sim.experiments.formatting.numbers import fixed, humanise, percentage
 from sim.narration.names import sentence_case
@@ -107,6 +108,10 @@ class StoredOutcome(NamedTuple):
 
     def without_value(self) -> str:
         """Return the sentence for an outcome that has no value."""
+        if self.kind == "questions" and (side := only_side(self.entry)):
+            other = "the baseline" if side == "second" else "this scenario"
+            finding = f"{percentage(self.entry[side])} %; {other} does not answer this question"
+            return str(OwnQuestion(sentence_case(self.title), finding))
         given, text = self.entry.get("given"), f"{sentence_case(self.title)}: no pair of runs has a value in both scenarios."
         if given is None:
             return text
@@ -117,6 +122,11 @@ class StoredOutcome(NamedTuple):
                 f"{sentence_case(self.title)}: {value} in the {runs:,} runs in which {given['condition']}; the baseline has none."
             )
         return f"{text} {condition_sentence(given, 0, alone.level)}"
+
+
+def only_side(question: Mapping[str, Any]) -> str:
+    """Return `first` or `second` if only that scenario has answered a compared question, and otherwise ""."""
+    return next((side for side in ("first", "second") if question["value"] is None and question[side] is not None), "")
 
 
 def format_difference(unit: str, value: float, low: float | None, high: float | None, decimals: int) -> str:
@@ -162,6 +172,8 @@ def stored_outcomes(other: Mapping[str, Any], titles: Mapping[str, Mapping[str, 
         for entry in map(as_shown, other[kind]):
             unit = SHARE if entry.get("sort") == "share" else entry["unit"]
             yield StoredOutcome(entry["name"], titles[kind].get(entry["name"]) or humanise(entry["name"]), unit, kind, entry)
+    for entry in other.get("questions", ()):
+        yield StoredOutcome(QUESTION + entry["name"], entry["meaning"], SHARE, "questions", entry)
     for entry in other["members"]:
         title = f"{titles['states'].get(entry['state'], entry['state'])} is a member at the end"
         yield StoredOutcome(MEMBER + entry["state"], title, SHARE, "members", entry)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.drivers.batches import follow_record
 from sim.experiments.drivers.periods import aligning_overrides
+from sim.experiments.drivers.shared_questions import asking
 from sim.scenario.load import load_for_runs
 from sim.scenario.reader.discovery import find, find_beside
 from sim.scenario.record.late_start import build_at_start
@@ -18,7 +19,7 @@ MOST_DAYS_APART = 365
 def parent_start(
     world: str, name: str, variant: Start, overrides: Sequence[str], crises: str, uncertain: int, since: str | None = None
 ) -> Start:
-    """Return a variant's parent with the same options, period and neighbours. Overrides are part of the change, so it has none.
+    """Return a variant's parent with the same options, period, neighbours and questions, but without the variant's overrides.
 
     Args:
         world: The variant, by id or path.
@@ -36,6 +37,7 @@ def parent_start(
     last = variant.scenario.span.last
     parent = str(find_beside(name, find(world)) or name)
     more, own = aligning_overrides([(parent, ()), (world, overrides)])
+    more += asking((parent, more), variant.scenario.questions)
     start = build_at_start(load_for_runs(parent, more), crises=crises, uncertain=uncertain)
     gap = abs((start.scenario.first_day - variant.scenario.first_day).days)
     if own or gap > MOST_DAYS_APART or start.scenario.span.last < last:

@@ -14,7 +14,7 @@ from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.parts import Answer
 from sim.experiments.batch.earlier_results import no_deals
 from sim.experiments.batch.errors import BatchError
-from sim.experiments.batch.measures import ENDING
+from sim.experiments.batch.measures import ENDING, QUESTION
 from sim.experiments.batch.metadata_reader import read_run_metadata, read_summary
 from sim.experiments.batch.parquet import column_names, read_table
 from sim.experiments.batch.survival import Stay, membership_survival
@@ -125,7 +125,7 @@ class Results:
         return summary
 
     def __repr__(self) -> str:
-        return f"{self.summary['scenario']['title']}: {batch_answer(self.summary).sentence}"
+        return f"{self.summary['scenario']['title']}: {batch_answer(self.summary).in_brief}"
 
     def _repr_html_(self) -> str:
         return notebook_html(self.folder)
@@ -140,8 +140,9 @@ class Comparison:
     differences: pl.DataFrame
     """One row per other scenario and outcome: both means and their paired difference with its 95 % interval.
 
-    The outcomes that were asked for come first. `pairs` is the number of seeds with a value in both scenarios. For an outcome
-    with a condition, `first_alone` and `second_alone` are each scenario's own mean, over `first_runs` and `second_runs` runs.
+    The outcomes that were asked for come first, and then the files' own questions. A question that only one scenario can answer
+    has only that mean. `pairs` is the number of seeds with a value in both scenarios. For an outcome with a condition,
+    `first_alone` and `second_alone` are each scenario's own mean, over `first_runs` and `second_runs` runs.
 
     If parameters were sampled, `sampled_low` to `sampled_high` is the range of the difference for 90 % of the samples.
     """
@@ -170,7 +171,7 @@ class Comparison:
         return {name: summary for name, results in self.results.items() if (summary := read_summary(results.folder))}
 
     def __repr__(self) -> str:
-        return "\n".join(f"{one.question}: {one.sentence}" for one in self._answers) or f"Comparison({', '.join(self.results)})"
+        return "\n".join(f"{one.question}: {one.in_brief}" for one in self._answers) or f"Comparison({', '.join(self.results)})"
 
     def _repr_html_(self) -> str | None:
         flags = Flags(self._summaries.values())
@@ -210,7 +211,9 @@ def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
         for other in result.comparison["others"]
         for entry in (*other["statistics"], *other["measures"], *_as_outcomes(other, question))
     ]
-    differences.sort(key=lambda row: question.index(row["outcome"]) if row["outcome"] in question else len(question))
+    own = (QUESTION + one["name"] for other in result.comparison["others"] for one in other["questions"] if one["is_own"])
+    first = [*question, *own]
+    differences.sort(key=lambda row: first.index(row["outcome"]) if row["outcome"] in first else len(first))
     partings = []
     for name, divergences in result.divergences.items():
         for one in divergences:
@@ -248,10 +251,11 @@ def _events(explanation: Mapping[str, Any]) -> pl.DataFrame:
 
 
 def _as_outcomes(other: Mapping[str, Any], question: Sequence[str]) -> list[dict[str, Any]]:
-    """Return a scenario's endings, crisis outcomes and the memberships that were asked for, under their names."""
+    """Return a scenario's questions, endings, crisis outcomes and the memberships that were asked for, under their names."""
     endings = [{**entry, "name": f"{ENDING}_{entry['name']}", "unit": "share"} for entry in other["endings"]]
     members = [{**entry, "name": MEMBER + entry["state"], "unit": "share"} for entry in other["members"]]
-    return [*endings, *other["crises"], *(entry for entry in members if entry["name"] in question)]
+    questions = [{**entry, "name": QUESTION + entry["name"], "unit": "share"} for entry in other["questions"]]
+    return [*questions, *endings, *other["crises"], *(entry for entry in members if entry["name"] in question)]
 
 
 def _alone(given: Mapping[str, Any] | None) -> dict[str, Any]:

@@ -52,9 +52,10 @@ class Flags:
 
 
 def banner(answer: Answer, level: str = "h1") -> str:
-    """Return the question, what was changed, and the answer in one sentence."""
+    """Return the question, what was changed, the author's own questions, and the answer in one sentence."""
     sentence = f"<{level}>{text(answer.sentence)}</{level}>"
-    return paragraph("question", answer.question) + paragraph("", answer.changed) + sentence + paragraph("", answer.chance)
+    opening = paragraph("question", answer.question) + paragraph("", answer.changed) + paragraph("lead", answer.opening)
+    return opening + sentence + paragraph("", answer.chance)
 
 
 def pictures(answer: Answer, flags: Flags) -> str:

@@ -1,7 +1,7 @@
 """Analyse a sweep: which factors influence each outcome, and whether differences between scenarios hold at all points."""
 
 import math
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -9,7 +9,7 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.crisis_outcomes import PREFIX
-from sim.experiments.batch.measures import COLUMN, ENDING
+from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
 from sim.experiments.batch.parquet import column_names, scan_table
 from sim.experiments.batch.serialisation import as_data
 from sim.experiments.formatting.numbers import number
@@ -20,7 +20,7 @@ from sim.experiments.sweep.sensitivity import MEANINGS, Box, Influence, box, inf
 from sim.utils.intervals import Z95, Difference, paired_difference
 
 ALWAYS = ("members_end", "granted_force")
-"""Outcomes reported in addition to the scenario's own measures and endings."""
+"""Outcomes reported in addition to the scenario's measures, endings and questions."""
 STRONGEST = 5
 
 
@@ -63,11 +63,16 @@ def outcome_name(column: str) -> str:
     return column.removeprefix(COLUMN if column.startswith(COLUMN) else PREFIX)
 
 
-def outcomes(table: Path, wanted: Sequence[str]) -> list[str]:
-    """Return the columns to report: `wanted`, or all measures, endings and `ALWAYS`. Raises ValueError for an unknown name."""
+def outcomes(table: Path, wanted: Sequence[str], own: Collection[str] = ()) -> list[str]:
+    """Return the columns to report: `wanted`, or all measures, endings, questions and `ALWAYS`, led by the `own` ones.
+
+    Raises:
+        ValueError: A name is unknown.
+    """
     columns = column_names(table)
     if not wanted:
-        return [column for column in columns if column.startswith((COLUMN, f"{ENDING}_")) or column in ALWAYS]
+        usual = (column for column in columns if column.startswith((COLUMN, f"{ENDING}_", QUESTION)) or column in ALWAYS)
+        return sorted(usual, key=lambda column: column not in own)
     found = [next((one for one in (name, COLUMN + name) if one in columns), PREFIX + name) for name in wanted]
     for name, column in zip(wanted, found, strict=True):
         if column not in columns or column in ("world", "point", "seed"):

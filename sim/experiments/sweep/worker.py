@@ -12,12 +12,14 @@ import polars as pl
 
 from sim.experiments.batch import tables
 from sim.experiments.batch.crisis_outcomes import CrisisOutcome, per_run
-from sim.experiments.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures
+from sim.experiments.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures, scenario_questions
 from sim.experiments.batch.remote import require_same_version
 from sim.experiments.batch.worker import LocalWorker, RunResults
+from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.layout import Setting
 from sim.rules.world.uncertainty import VALUE
 from sim.scenario.build import Start
+from sim.scenario.models.readings import readings_of
 from sim.scenario.portable_start import Opening, opening_from_buffers
 from sim.utils.user_code import AgentError
 
@@ -45,6 +47,15 @@ def reached_measures(start: Start, until: int | None) -> list[MeasureSpec]:
     return [*filter(is_reached, scenario_measures(start.scenario, start.names))]
 
 
+def reached_questions(start: Start, until: int | None) -> list[MeasureSpec]:
+    """Return the questions, without those that are read after the day `until`, or are only about later events."""
+    questions = scenario_questions(start.scenario)
+    if until is None:
+        return questions
+    late = {place for place, reading in enumerate(readings_of(start.scenario)) if until < reading.day < NEVER}
+    return [one for one in questions if one.place not in late and str((one.notes or {})["date"]) <= str(date.fromordinal(until))]
+
+
 class PointSimulator(NamedTuple):
     """A scenario that is ready to be simulated at any parameter values. It is read-only and can be pickled."""
 
@@ -60,7 +71,8 @@ class PointSimulator(NamedTuple):
             space.world.now["last_day"] = min(until, int(space.world.now["last_day"][0]))
         opening = opening_from_buffers(space.buffer, space.drawn, start.setting_buffer, start.names, start.digest)
         opening = replace(opening, setting=start.setting, agents=start.agents)
-        return cls(opening, (*reached_measures(start, until), *scenario_endings(start.scenario, start.names)), tuple(derived))
+        endings = scenario_endings(start.scenario, start.names)
+        return cls(opening, (*reached_measures(start, until), *endings, *reached_questions(start, until)), tuple(derived))
 
     def runs(self, seeds: np.ndarray) -> pl.DataFrame:
         """Return the runs of some seeds at the scenario's own parameter values."""

@@ -164,13 +164,15 @@ def known_keys(written: MergedSource, path: KeyPath, shape: Shape) -> tuple[str,
 
 
 def _may_be_new(written: MergedSource, path: KeyPath, shape: Shape, part: str) -> bool:
-    """Return whether a key may be new: a pair of known states, a date of a series, a forced choice or a retired parameter."""
+    """Return whether a key may be new: a pair of states, a date of a series, a question, a choice or a retired parameter."""
     if path == ("parameters",):
         return part in RETIRED_PARAMETERS
     if path == ("bookmarks",):
         return part == ADDED_CRISIS  # a game writes it
     if path == ("choices",):
         return True  # an unknown event is reported with the other references
+    if path == ("questions",):
+        return True
     states = written.value(("states",))
     if path == ("pairs",) and isinstance(states, dict):
         two = split_pair(part, states)

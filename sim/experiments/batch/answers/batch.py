@@ -7,7 +7,7 @@ from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.crisis import CrisisWords
 from sim.experiments.batch.answers.front import front_of
 from sim.experiments.batch.answers.parts import Answer, Figure
-from sim.experiments.batch.answers.questions import as_sentences, in_sentence, open_questions
+from sim.experiments.batch.answers.questions import as_sentences, changing_overrides, in_sentence, open_questions, own_questions
 from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
 from sim.experiments.batch.council import findings
 from sim.experiments.batch.council.findings import Data
@@ -32,7 +32,7 @@ def batch_answer(summary: Data) -> Answer:
         return Answer(_question(title, summary), "No run completed.", warnings=[*warnings_of(summary)])
     answer = Answer(_question(title, summary), _appeals_sentence(summary), chance=chance_sentence(runs))
     questions = as_sentences([(one["meaning"], one["value"]) for one in open_questions(summary)])
-    answer = answer._replace(warnings=[*warnings_of(summary)], questions=questions)
+    answer = answer._replace(warnings=[*warnings_of(summary)], questions=questions, own_questions=own_questions(summary))
     if not findings.has_findings(summary):
         return answer._replace(closing=[findings.ending_text(summary)])
     crises = [CrisisWords(summary, course) for course in summary["crisis_courses"]]
@@ -65,7 +65,7 @@ def _question(title: str, summary: Data) -> str:
     parts += [rule if rule.startswith("the ") else f"voting by {rule}"] if rule else []
     parts += [CRISES[summary["crises"]]] if summary["crises"] in CRISES else []
     parts += [SAMPLED[name] for name in sampled_inputs(summary)]
-    parts += [f"with {', '.join(summary['overrides'])}"] if summary["overrides"] else []
+    parts += [f"with {', '.join(overrides)}"] if (overrides := changing_overrides(summary)) else []
     parts += [f"agents {', '.join(agent_options(summary))}"] if agent_options(summary) else []
     return f"{words.short_title(title)}: {', '.join(parts)}"
 
@@ -122,7 +122,8 @@ def _about_several_crises(answer: Answer, own: Sequence[CrisisWords]) -> Answer:
 
 
 def _about_world(answer: Answer, summary: Data, crises: Sequence[CrisisWords]) -> Answer:
-    is_covered = answer.questions and findings.is_historical(summary)  # history's questions say more than its endings
+    has_questions = answer.questions or answer.own_questions
+    is_covered = has_questions and findings.is_historical(summary)  # history's questions say more than its endings
     examples = ([example for example in one.examples() if example.is_grave] for one in crises)
     return answer._replace(
         figures=[*_council_figures(summary)],

@@ -15,6 +15,7 @@ def with_answers(document: str, answers: Iterable[Answer]) -> str:
 
 
 def _blocks(answer: Answer) -> Iterator[str]:
+    yield _list(map(str, answer.own_questions))
     yield f"**{for_markdown(answer.sentence)}**"
     yield _paragraph(*answer.warnings)
     yield _paragraph(f"{answer.question}.", answer.changed, answer.figures_text, *answer.facts)

@@ -161,6 +161,16 @@ class Example(NamedTuple):
     """Whether `watch` shows the crisis even without knowing that an author has added it."""
 
 
+class OwnQuestion(NamedTuple):
+    """A question that the author has written or the user has named, and its share of runs in words."""
+
+    title: str
+    finding: str
+
+    def __str__(self) -> str:
+        return f"{self.title.removesuffix('.')}{':' * (not self.title.endswith('?'))} {self.finding}."
+
+
 class Answer(NamedTuple):
     """The answer to the question that a batch or a comparison asks.
 
@@ -185,7 +195,8 @@ class Answer(NamedTuple):
         warnings: How the runs differ from what the author wrote, with cause and remedy.
         history: The events of a comparison: the change, those that differ, gravest first, and some that stay.
         reactions: Who reacts to the change.
-        questions: The world's open questions as one sentence; in a comparison, those that do not move.
+        own_questions: The author's own questions, which go before all findings.
+        questions: The other open questions as one sentence; in a comparison, those that do not move.
         limits: What the model cannot tell about the change.
         ending: The likeliest ending of a comparison, and what it means.
         language: The language of the texts. Warnings and causes are always in English.
@@ -215,3 +226,14 @@ class Answer(NamedTuple):
     limits: Sequence[str] = ()
     ending: str = ""
     language: str = "en"
+    own_questions: Sequence[OwnQuestion] = ()
+
+    @property
+    def opening(self) -> str:
+        """The author's own questions as a paragraph."""
+        return " ".join(map(str, self.own_questions))
+
+    @property
+    def in_brief(self) -> str:
+        """The author's own questions and the answer's sentence."""
+        return f"{self.opening} {self.sentence}".lstrip()

@@ -1,10 +1,12 @@
-"""A world's questions in an answer: which are still open, and their chances on one line."""
+"""A world's questions in an answer: which are the author's own, which are still open, and their chances on one line."""
 
 import re
 from collections.abc import Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
+from sim.experiments.batch.answers.parts import OwnQuestion
+from sim.experiments.batch.answers.words import in_runs
 from sim.experiments.formatting.numbers import percentage
 
 Data = Mapping[str, Any]
@@ -15,10 +17,27 @@ def is_open(question: Data, since: str) -> bool:
     return not question["date"] or question["date"] >= since
 
 
+def own_ids(summary: Data) -> list[str]:
+    """Return the ids of the questions that a variant's own files or its overrides write."""
+    return summary.get("own", {}).get("questions", [])
+
+
+def own_questions(summary: Data) -> list[OwnQuestion]:
+    """Return the author's questions with their shares, whether or not they are open."""
+    own = (one for one in summary.get("questions", ()) if one["n"] and one["name"] in own_ids(summary))
+    return [OwnQuestion(one["meaning"], in_runs(one["value"])) for one in own]
+
+
+def changing_overrides(summary: Data) -> list[str]:
+    """Return a batch's overrides without those of questions, which change no run."""
+    return [text for text in summary["overrides"] if not text.startswith("questions.")]
+
+
 def open_questions(summary: Data) -> list[Data]:
-    """Return the questions of a batch that are open on the day of its change, or else on its first day."""
+    """Return the other questions of a batch that are open on the day of its change, or else on its first day."""
     since = summary.get("variant", {}).get("since") or summary.get("first_day", "")
-    return [one for one in summary.get("questions", ()) if one["n"] and is_open(one, since)]
+    own = own_ids(summary)
+    return [one for one in summary.get("questions", ()) if one["n"] and one["name"] not in own and is_open(one, since)]
 
 
 def in_sentence(statement: str) -> str:

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 
 from sim.experiments.comparison.chain import Pair, Reaction
-from sim.experiments.comparison.milestones import CRISIS, SEAT_CHANGES, MilestoneReader
+from sim.experiments.comparison.milestones import CRISIS, SEAT_CHANGES, Milestone, MilestoneReader
 from sim.experiments.comparison.story.aftermath import aftermath
 from sim.experiments.comparison.story.limits import limits_of
 from sim.experiments.comparison.story.wording import reaction_text
@@ -21,8 +21,8 @@ from sim.scenario.models.schema import EventEntry
 
 Data = dict[str, Any]
 REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_TRADE_BANNED, kinds.E_COURTED)
-CHAIN = (kinds.E_CRISIS_OPENED, kinds.E_VOTE, kinds.E_ANSWERED, kinds.E_ARRIVED, kinds.E_OUTCOME, kinds.E_CHOSEN)
-"""The rows that show whether a change is read. So do falls, and moves of a seat in the organisation in focus."""
+CHAIN = (kinds.E_VOTE, kinds.E_ANSWERED, kinds.E_ARRIVED, kinds.E_OUTCOME, kinds.E_CHOSEN)
+"""The rows that show whether a change is read. So do new crises, falls, and moves of a seat in the organisation in focus."""
 NOTICED = 0.05
 """The part of its size, or at least of 1, by which the value of such a row must differ."""
 USUAL = 0.15
@@ -32,26 +32,37 @@ USUAL = 0.15
 def read_pair(seed: int, readers: Sequence[MilestoneReader], chronicles: Sequence[np.ndarray], changed: Collection[str]) -> Pair:
     """Return a pair of runs, given both scenarios' readers and chronicles, and the ids of the events that the change touches."""
     sides = [*zip(readers, chronicles, strict=True)]
-    own_days = np.concatenate([_days_of(reader.names, rows, changed) for reader, rows in sides])
-    first, second = (_chain_rows(reader, rows, own_days) for reader, rows in sides)
+    own_days = np.concatenate([rows["day"][_is_act(reader.names, rows, changed)] for reader, rows in sides])
+    first, second = (_chain_rows(reader, rows[~_is_act(reader.names, rows, changed)], own_days) for reader, rows in sides)
     is_alike = len(first) == len(second) and all(np.array_equal(first[key], second[key]) for key in ("day", "kind", "who"))
     is_alike = is_alike and np.allclose(first["value"], second["value"], rtol=NOTICED, atol=NOTICED, equal_nan=True)
     before, after = (dict(_reactions(reader.names, rows)) for reader, rows in sides)
-    milestones = ([*reader.read(rows)] for reader, rows in sides)
+    milestones = ([*_milestones(reader, rows, changed)] for reader, rows in sides)
     return Pair(seed, next(milestones), next(milestones), not is_alike, (before, after))
 
 
-def _days_of(names: Names, rows: np.ndarray, events: Collection[str]) -> np.ndarray:
+def _is_act(names: Names, rows: np.ndarray, events: Collection[str]) -> np.ndarray:
+    """Return which rows say that one of some events happens, or that its choice is made."""
     indices = [names.event(name) for name in events if names.knows("events", name)]
-    return rows["day"][(rows["kind"] == kinds.E_HAPPENED) & np.isin(rows["subject"], indices)]
+    return ((rows["kind"] == kinds.E_HAPPENED) | (rows["kind"] == kinds.E_CHOSEN)) & np.isin(rows["subject"], indices)
+
+
+def _milestones(reader: MilestoneReader, rows: np.ndarray, changed: Collection[str]) -> Iterator[Milestone]:
+    """Yield a run's milestones. What the chosen option of a changed event does, on a later day, is that event's own."""
+    acts = rows[_is_act(reader.names, rows, changed)]
+    chosen = dict(acts[acts["kind"] == kinds.E_CHOSEN][["day", "subject"]].tolist())
+    for one in reader.read(rows):
+        is_own = one.day in chosen and not one.event and one.row is not None and one.row.kind in reader.brings[chosen[one.day]]
+        yield one._replace(event=reader.names.events[chosen[one.day]]) if is_own else one
 
 
 def _chain_rows(reader: MilestoneReader, rows: np.ndarray, own_days: np.ndarray) -> np.ndarray:
-    """Return the rows of a run's crises, votes, forces, falls and seats, without the falls and seats of the change itself."""
+    """Return the rows of a run's crises, votes, forces, falls and seats, without those that the change itself writes."""
     kind, focus = rows["kind"], reader.names.organisation(reader.start.scenario.focus)
     is_fall = (kind == kinds.E_LEADER) & np.isin(rows["detail"], (kinds.OUSTED, kinds.DEPOSED))
     is_seat = np.isin(kind, [*SEAT_CHANGES]) & (rows["organisation"] == focus)
-    return rows[np.isin(kind, CHAIN) | ((is_fall | is_seat) & ~np.isin(rows["day"], own_days))]
+    may_be_own = is_fall | is_seat | (kind == kinds.E_CRISIS_OPENED)
+    return rows[np.isin(kind, CHAIN) | (may_be_own & ~np.isin(rows["day"], own_days))]
 
 
 def _reactions(names: Names, rows: np.ndarray) -> Iterator[tuple[Reaction, int]]:

@@ -127,7 +127,7 @@ def what_stays(histories: Histories, questions: Sequence[Question]) -> tuple[str
     """
     after, wording, leader = histories.after, histories.wording, _leader(histories.after)
     first, wars = next(iter(after.get("questions", ())), None), {*after.get("variant", {}).get("wars", ())}
-    steady = [one for one in questions if not one.moves]
+    steady = [one for one in questions if not one.moves and not one.is_own]
     if first is not None and not first["date"] and questions and questions[0] in steady:
         how = wording.in_runs(questions[0].share)
         return translate(AS_BEFORE, wording.language, statement=questions[0].outcome.title, how=how), ""

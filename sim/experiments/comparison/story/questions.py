@@ -1,19 +1,28 @@
 """A world's questions before and after a change: those that move, and those that do not."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from sim.experiments.batch.answers.parts import Moment
+from sim.experiments.batch.answers.parts import Moment, OwnQuestion
 from sim.experiments.batch.answers.questions import is_open
 from sim.experiments.batch.measures import QUESTION
 from sim.experiments.comparison.findings import Findings
 from sim.experiments.comparison.milestones import MEMBERSHIP
-from sim.experiments.comparison.outcomes import NOTABLE, SHARE, Outcome
+from sim.experiments.comparison.outcomes import NOTABLE, SHARE, Outcome, only_side
 from sim.experiments.comparison.story.wording import Wording
+from sim.narration.names import sentence_case
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
 
 Data = Mapping[str, Any]
 MOVED, TOO_FAR_APART = 0.1, 0.15
 """The differences from which a question is not "as before": if it is clear, and even if chance may explain it."""
+FINDINGS = translatable({
+    "second": "{how}; the baseline does not answer this question",
+    "first": "{how} of the baseline; the other scenario does not answer this question",
+    "steady": "{how}, about as before",
+    "unclear": "{how}, no clear change",
+}, context="answer")  # fmt: skip
 
 
 class Question(NamedTuple):
@@ -26,6 +35,8 @@ class Question(NamedTuple):
     """Its share of all of the scenario's runs, of which the pairs may be only a part."""
     is_premise: bool
     """Whether the change itself decides it, so that it is no news."""
+    is_own: bool
+    """Whether the author has written it or the user has named it, so that it opens the answer."""
     has_event: bool = False
     """Whether the two histories show the same fact as changed, so that it must not be called unchanged."""
 
@@ -47,7 +58,7 @@ class Question(NamedTuple):
 def compared_questions(
     findings: Findings, after: dict[str, Any], wording: Wording, since: str, events: Sequence[Moment]
 ) -> list[Question]:
-    """Return the questions that move, or are still open on the day `since`, in the world's order.
+    """Return the paired questions that are the author's, move, or are still open on the day `since`, in the world's order.
 
     `after` is the summary, and `events` are those that the two histories show as changed.
     """
@@ -57,9 +68,29 @@ def compared_questions(
     for entry in (one for one in findings.compared.get("questions", ()) if one["value"] is not None):
         name, about = entry["name"], frozenset(entry["about"])
         outcome = Outcome.of(wording.text("questions", name, entry["meaning"]), SHARE, entry, name=QUESTION + name)
-        question = Question(
-            outcome, about, entry["state"], shares.get(name, outcome.second), any(one <= about for one in premises)
-        )
+        share, is_premise = shares.get(name, outcome.second), any(one <= about for one in premises)
+        question = Question(outcome, about, entry["state"], share, is_premise, _is_own(entry, findings))
         question = question._replace(has_event=any(map(question.is_same_fact_as, events)))
-        found += [question] * (question.moves or is_open(entry, since))
+        found += [question] * (question.is_own or question.moves or is_open(entry, since))
     return found
+
+
+def own_questions(findings: Findings, paired: Sequence[Question], wording: Wording) -> Iterator[OwnQuestion]:
+    """Yield the author's questions and those that the user has named, given what `compared_questions` returns."""
+    by_name = {one.outcome.name: one for one in paired}
+    for entry in (one for one in findings.compared.get("questions", ()) if _is_own(one, findings)):
+        if side := only_side(entry):
+            finding = translate(FINDINGS[side], wording.language, how=wording.in_runs(entry[side]))
+        elif (question := by_name.get(QUESTION + entry["name"])) is None:  # every pair has a failed run
+            continue
+        elif question.outcome.is_clear:
+            finding = wording.instead(entry["first"], entry["second"])
+        elif question.moves:
+            finding = translate(FINDINGS["unclear"], wording.language, how=wording.instead(entry["first"], entry["second"]))
+        else:
+            finding = translate(FINDINGS["steady"], wording.language, how=wording.in_runs(question.share))
+        yield OwnQuestion(sentence_case(wording.text("questions", entry["name"], entry["meaning"])), finding)
+
+
+def _is_own(entry: Data, findings: Findings) -> bool:
+    return entry.get("is_own", False) or QUESTION + entry["name"] in findings.question

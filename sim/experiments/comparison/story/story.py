@@ -131,8 +131,9 @@ class Story:
         return " ".join([*lasts, text, *[read] * (touched >= UNREAD)])
 
     def rows(self) -> Iterator[Change]:
-        """Yield the questions that move."""
-        for one in (one for one in self.questions if one.moves and not self.is_declined):
+        """Yield the questions that move, the author's first. Those that the user has named have their rows already."""
+        moving = (one for one in self.questions if one.moves and one.outcome.name not in self.findings.question)
+        for one in () if self.is_declined else sorted(moving, key=lambda one: not one.is_own):
             before, after = (Side(one.outcome.level(value), value) for value in (one.outcome.first, one.outcome.second))
             doubt = "" if one.outcome.is_clear else translate("No clear change.", self.language, context="answer")
             difference = interval_words(one.outcome)
@@ -149,12 +150,13 @@ class Story:
             yield Change(one.outcome.title, one.state, before, after, difference, doubt, same_events)
 
     def settled(self) -> str:
-        """Return the questions that do not move as one sentence, or "" if there are none."""
+        """Return the inherited questions that do not move as one sentence, or "" if there are none."""
+        inherited = [one for one in self.questions if not one.is_own]
         if self.is_declined:  # a figure would be quoted as a finding
-            listed = ", ".join(in_sentence(one.outcome.title) for one in self.questions)
+            listed = ", ".join(in_sentence(one.outcome.title) for one in inherited)
             return listed and translate("Left open: {listed}.", self.language, context="answer", listed=listed)
         wars, never = {*self.after.get("variant", {}).get("wars", ())}, translate(NEVER, self.language)
-        steady = [one for one in self.questions if not one.moves]
+        steady = [one for one in inherited if not one.moves]
         kept = [one for one in steady if one.about & wars and one.share >= NEARLY_ALWAYS]
         parts = ((KEPT, kept), (AS_BEFORE, [one for one in steady if one not in kept]))
         sentences = (
