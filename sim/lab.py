@@ -266,7 +266,7 @@ def sweep(
         until: The last day to simulate. Defaults to the end of each scenario.
         out: The result folder, in which an interrupted sweep resumes. Defaults to a temporary one.
         table: A file with your own points, one column per parameter, instead of `vary`.
-        outcomes: The names to analyse (see `article4 sweep --list-outcomes`). Defaults to all measures and endings.
+        outcomes: The names to analyse (see `article4 sweep --list-outcomes`). Defaults to all questions, measures and endings.
         change, crises, jobs, fresh, cluster, shard, agents: As for `batch`.
 
     Returns:

@@ -44,7 +44,7 @@ def command(
     outcome: Annotated[
         list[str] | None,
         typer.Option(
-            metavar="NAME", help="The question: a statistic, measure, ending or crisis. Repeatable. By default an added crisis."
+            metavar="NAME", help="A question, statistic, measure, ending or crisis. Repeatable. By default an added crisis."
         ),
     ] = None,
     ballot: Annotated[

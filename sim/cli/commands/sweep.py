@@ -54,7 +54,7 @@ def command(
         list[str] | None,
         typer.Option(
             metavar="NAME",
-            help="A statistic, measure, ending or crisis to report; by default all measures and endings. Repeatable.",
+            help="A question, statistic, measure, ending or crisis; by default all questions, measures and endings. Repeatable.",
         ),
     ] = None,
     list_outcomes: ListOutcomesOption = False,

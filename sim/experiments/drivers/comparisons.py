@@ -20,10 +20,10 @@ from sim.experiments.comparison.divergence import Divergence, first_divergences,
 from sim.experiments.comparison.explanation import explain_comparison
 from sim.experiments.comparison.factorial import WORLDS, FactorialEffect, effects
 from sim.experiments.comparison.outcome_names import (
-    AN_ENDING,
     CRISES,
     NamedOutcome,
     by_name,
+    is_comparable,
     outcomes_of_scenario,
     unknown_outcome,
 )
@@ -34,6 +34,7 @@ from sim.experiments.drivers.default_folders import make_room_for_comparison, ma
 from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.options import ExecutionOptions, OptionError, RunOptions, check_range, with_state_ids
 from sim.experiments.drivers.periods import aligning_overrides, period_warning
+from sim.experiments.drivers.shared_questions import with_shared_questions
 from sim.experiments.formatting.tables import Block, as_markdown
 from sim.scenario.start import Start
 from sim.utils.atomic_files import write_atomically
@@ -155,7 +156,7 @@ def list_outcomes(request: ComparisonRequest, display: Display) -> list[NamedOut
         known = {name: one for name, one in known.items() if one.kind != CRISES or not batches.without_crises}
     else:
         known, stored = _outcomes_of_scenarios([batch.start for batch in _planned(request, display).values()])
-    return [one for one in known.values() if _is_comparable(one, stored)]
+    return [one for one in known.values() if is_comparable(one, stored)]
 
 
 def _finished_folders(request: ComparisonRequest) -> dict[str, Path]:
@@ -171,9 +172,10 @@ def _planned(request: ComparisonRequest, display: Display) -> dict[str, PlannedB
     """Plan every batch, over one period where that changes no scenario's meaning, so that only the change tells them apart."""
     worlds = [(world, request.overrides_of(index), request.agents_of(index)) for index, world in enumerate(request.worlds)]
     aligned = aligning_overrides([(world, overrides) for world, overrides, _ in worlds])
+    asked = with_shared_questions([(world, [*own, *more]) for (world, own, _), more in zip(worlds, aligned, strict=True)])
     planned = [
-        plan(world, [*overrides, *more], request.options, display, agents)
-        for (world, overrides, agents), more in zip(worlds, aligned, strict=True)
+        plan(world, overrides, request.options, display, agents)
+        for (world, _, agents), overrides in zip(worlds, asked, strict=True)
     ]
     return dict(zip(unique_names([batch.request.scenario for batch in planned]), planned, strict=True))
 
@@ -191,24 +193,14 @@ def _outcomes_of_scenarios(starts: Sequence[Start]) -> tuple[dict[str, NamedOutc
     return by_name((one for batch in stored for one in batch), crisis_outcomes(starts).values()), stored
 
 
-def _is_comparable(outcome: NamedOutcome, stored: Sequence[Sequence[NamedOutcome]]) -> bool:
-    """Return whether the baseline and another scenario have an outcome. An ending needs only that they share some ending."""
-    if outcome.kind == CRISES:
-        return True
-    first, *others = (
-        {one.column for one in batch if one.column == outcome.column or one.kind == outcome.kind == AN_ENDING} for batch in stored
-    )
-    return any(first & other for other in others)
-
-
 def _check_question(
     question: Sequence[str], starts: Sequence[Start], known: Mapping[str, NamedOutcome], stored: Sequence[Sequence[NamedOutcome]]
 ) -> None:
     for name in question:
         if name not in known:
             raise OptionError(unknown_outcome(name, known, starts, "compare"), "--outcome")
-        if not _is_comparable(known[name], stored):
-            remedy = "define it in both, or choose another; --list-outcomes lists them"
+        if not is_comparable(known[name], stored):
+            remedy = "define it alike in both, or choose another; --list-outcomes lists them"
             raise OptionError(
                 f"{name} cannot be compared, because the first scenario and another must have it: {remedy}", "--outcome"
             )
@@ -272,12 +264,12 @@ def finish_comparison(
         return True
 
     with locked(out), replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
-        comparison = compare_folders(out, folders, derived, question)
+        comparison = compare_folders(out, folders, derived, question, batches.unlike)
         for warning in filter(None, (*(rules_warning(comparison, name) for name in folders), period_warning(folders))):
             display.warn(f"warning: {warning}")
         for name in (STORIES_DATA, STORIES_TABLES):  # those of an earlier command would pass for this one's
             (out / name).unlink(missing_ok=True)
-        worked = effects(folders, derived) if factorial else []
+        worked = effects(folders, derived, set().union(*batches.unlike.values())) if factorial else []
         explanation = explain_comparison(
             out, comparison, batches, seeds, lambda done, total: display.count(done, total, "seeds traced")
         )

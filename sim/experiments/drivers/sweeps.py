@@ -10,9 +10,10 @@ import numpy as np
 from sim.experiments.batch.crisis_outcomes import crisis_outcomes
 from sim.experiments.batch.earlier_results import moved_notice
 from sim.experiments.batch.limits import MOST_POINTS
+from sim.experiments.batch.measures import QUESTION
 from sim.experiments.batch.request import FORMAT, json_text
 from sim.experiments.batch.scenario_copy import flat_scenario
-from sim.experiments.comparison.outcome_names import NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome
+from sim.experiments.comparison.outcome_names import NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome, unlike
 from sim.experiments.drivers.agents import Agents, with_agents
 from sim.experiments.drivers.batches import connected, load_scenario
 from sim.experiments.drivers.display import Display
@@ -27,13 +28,16 @@ from sim.experiments.drivers.options import (
     share_of,
     with_state_ids,
 )
+from sim.experiments.drivers.shared_questions import with_shared_questions
 from sim.experiments.sweep import designs
 from sim.experiments.sweep.design_table import read_design
 from sim.experiments.sweep.factors import Factor, parse_factors, scenario_ranges
 from sim.experiments.sweep.findings import SweepFindings, analyse_sweep
 from sim.experiments.sweep.runner import OPTIONS, Sweep, SweepPlan
 from sim.scenario.build import Start
+from sim.scenario.load import LoadedScenario
 from sim.scenario.models.schema import Scenario
+from sim.scenario.own_entries import own_entries
 from sim.scenario.record.late_start import build_at_start
 from sim.utils.atomic_files import write_atomically
 
@@ -82,7 +86,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         ScenarioError: A scenario or an override is invalid.
         OSError: The table cannot be read.
     """
-    loaded = [load_scenario(world, request.overrides, display) for world in request.worlds]
+    loaded = _loaded(request.worlds, request.overrides, display)
     factors, values = _design(request, [one.scenario for one in loaded], display)
     for override in request.overrides:
         if any(override.partition("=")[0].strip() == f"parameters.{factor.name}" for factor in factors):
@@ -108,6 +112,9 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     options = {"format": FORMAT, "worlds": request.worlds, "table": request.table and str(request.table), "titles": titles}
     options |= {name: getattr(request, name) for name in ("vary", "points", "outcomes", "overrides", "crises")}
     options["given"] = {one.name: one.given for one in described if one.given}
+    options |= {"own": sorted({QUESTION + name for one in loaded for name in own_entries(one).get("questions", ())})}
+    stored = {name: [*outcomes_of_scenario(start, last)] for name, start in starts.items()}
+    options |= {"unlike": {name: sorted(unlike(next(iter(stored.values())), own)) for name, own in stored.items()}}
     return PlannedSweep(
         SweepPlan(digests, design, tuple(factors), values, request.runs, request.seed, last, texts, records), starts, options
     )
@@ -115,8 +122,13 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
 
 def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None, display: Display) -> list[NamedOutcome]:
     """Return the outcomes that a sweep of some scenarios can report. Raises ScenarioError, or OptionError for the date."""
-    starts = [build_at_start(load_scenario(world, overrides, display)) for world in worlds]
+    starts = [*map(build_at_start, _loaded(worlds, overrides, display))]
     return [*_outcomes(starts, _last_day(starts, until)).values()]
+
+
+def _loaded(worlds: Sequence[str], overrides: Sequence[str], display: Display) -> list[LoadedScenario]:
+    asked = with_shared_questions([(world, overrides) for world in worlds])
+    return [load_scenario(world, own, display) for world, own in zip(worlds, asked, strict=True)]
 
 
 def _last_day(starts: Sequence[Start], until: str | None) -> int | None:

@@ -113,7 +113,7 @@ def notebook_frame(answer: Answer, flags: Flags, details: str = "") -> str:
     """Return an answer as HTML for a notebook: its sentence, and a frame with its pictures and further `details`."""
     content = document(answer.question, [pictures(answer, flags), details], banner(answer), flags.style())
     frame = f'<iframe sandbox title="The answer" width="100%" height="720" style="border:0" srcdoc="{escape(content)}"></iframe>'
-    return f"<p><b>{escape(answer.question)}.</b> {escape(answer.sentence)}</p>{frame}"  # some viewers drop frames
+    return f"<p><b>{escape(answer.question)}.</b> {escape(answer.in_brief)}</p>{frame}"  # some viewers drop frames
 
 
 def _hindcast(tried: dict[str, Any]) -> list[str]:

@@ -84,8 +84,9 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     card, options, table = read_sweep_metadata(folder), read_json(folder / OPTIONS), folder / RUNS
     if options is None:
         raise damaged(folder / OPTIONS)
-    plan, columns = plan_of(card), outcomes(table, options["outcomes"])
+    plan, columns = plan_of(card), outcomes(table, options["outcomes"], options.get("own", ()))
     moved, between = findings(table, [*plan.worlds], plan.design, plan.factors, plan.points, columns)
+    between = [one for one in between if one.outcome not in map(outcome_name, options.get("unlike", {}).get(one.world, ()))]
     title = f"Sweep of {', '.join(plan.worlds)}: {len(plan.points):,} points, {plan.runs:,} run{'s' * (plan.runs > 1)} each"
     blocks = as_blocks(plan.design, moved, between)
     cautions = [*_design_cautions(plan), *_outcome_cautions(plan, table, columns, moved)]
