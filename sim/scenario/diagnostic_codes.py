@@ -362,12 +362,6 @@ ANSWERED = (
         "a historical record names a state that the scenario lacks",
         "declare the state, or leave it out",
     ),
-    CodeInfo(
-        "land-never-got",
-        "meaning",
-        "a condition asks whether a state holds or owns a piece that no event gives it",
-        "give the piece to that state in an event, or ask about another state",
-    ),
     CodeInfo("pays-itself", "meaning", "the holder of a budget contributes to it", "write the amount as `revenue`"),
     CodeInfo("retired-entry", "meaning", "the extended scenario no longer has this entry", "adapt or remove its uses"),
     CodeInfo(
@@ -438,6 +432,9 @@ ANSWERED = (
     CodeInfo("clause-without-use", "meaning", "a clause of the charter that nothing can use", "remove it, or add what it needs"),
     CodeInfo("never-a-member", "meaning", "an event treats a state as a member before it has joined", "make it a member first"),
     CodeInfo("no-seat-to-leave", "meaning", "an event ends a membership that the state does not have", "check the dates"),
+    CodeInfo(
+        "pass-failed", "meaning", "a check crashed; this is a bug in Article 4", "please report it; the other checks still ran"
+    ),
 )
 """The scenario runs as it is written, but not as its author may expect, so the answer says so."""
 ADVISED = (
@@ -461,6 +458,12 @@ ADVISED = (
         "meaning",
         "a state in a playable scenario has no territory on the map",
         "give it pieces of the map under `map.shown_as`",
+    ),
+    CodeInfo(
+        "land-never-got",
+        "meaning",
+        "a condition asks whether a state holds or owns a piece that no event gives it",
+        "give the piece to that state in an event, or ask about another state",
     ),
     CodeInfo(
         "borrowed-land",
@@ -580,9 +583,6 @@ ADVISED = (
     CodeInfo("bad-ignore", "meaning", "an ignore comment names an unknown diagnostic code", "use a code from this table"),
     CodeInfo("ignore-without-reason", "meaning", "an ignore comment gives no reason", "write the reason after the bracket"),
     CodeInfo("unused-ignore", "meaning", "an ignore comment no longer matches a warning", "remove the comment"),
-    CodeInfo(
-        "pass-failed", "meaning", "a check crashed; this is a bug in Article 4", "please report it; the other checks still ran"
-    ),
     CodeInfo(
         "never-fires",
         "dynamic",

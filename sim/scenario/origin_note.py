@@ -6,6 +6,7 @@ world of its own. The note is a comment because it affects no run, and has a che
 
 import hashlib
 import json
+import os
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -13,6 +14,8 @@ from typing import Any
 
 FOLDER = "scenario-used"
 """The name of the copy's folder among results."""
+WORLDS, MANIFEST = "worlds", "archive.json"
+"""The name of that folder in an archive, and of the file beside it."""
 MARK = b"# Written by the author, as opposed to inherited: "
 
 
@@ -46,8 +49,12 @@ def noted(file: Path | None, part: str) -> dict[str, Any]:
 
 
 def is_stored_copy(file: Path | None) -> bool:
-    """Return whether a main file is the copy in a result folder, and shows no sign of an edit. It runs whatever it holds."""
-    return file is not None and file.absolute().parent.name == FOLDER and read_origin_note(file) is not None
+    """Return whether a main file is a copy that results hold, and shows no sign of an edit. It runs whatever it holds."""
+    if file is None or (note := read_origin_note(file)) is None:
+        return False
+    folders = file.absolute().parents[:3]  # the copies of sweeps and of earlier releases may have no note
+    is_unpacked = any(one.name == WORLDS and os.path.isfile(one.with_name(MANIFEST)) for one in folders)
+    return bool(note) or folders[0].name == FOLDER or is_unpacked
 
 
 def _checksum(text: bytes, content: bytes) -> bytes:

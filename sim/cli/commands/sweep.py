@@ -86,7 +86,7 @@ def command(
     from sim.experiments.sweep.results import as_values
 
     if list_outcomes:
-        print_outcomes(sweep_outcomes(worlds, overrides or (), until, Screen(quiet)), as_json)
+        print_outcomes(sweep_outcomes(worlds, overrides or (), until), as_json)
         return DONE
     request = SweepRequest(
         tuple(worlds),

@@ -14,7 +14,7 @@ from datetime import date
 from pathlib import Path, PurePosixPath
 from typing import Any, NamedTuple
 
-from sim.experiments.archives.archive_limits import LARGE, MANIFEST, README, RESULTS, WORLDS, check_entries, check_totals
+from sim.experiments.archives.archive_limits import LARGE, README, RESULTS, check_entries, check_totals
 from sim.experiments.archives.contents import cleaned_files, result_files, with_shareable_agents
 from sim.experiments.batch.agent_privacy import withheld_parts
 from sim.experiments.batch.agent_records import Record, as_unpacked, stored_agents
@@ -41,6 +41,7 @@ from sim.rules.world.uncertainty import bits_of
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load_as_written
 from sim.scenario.merging.resolve import resolve
+from sim.scenario.origin_note import MANIFEST, WORLDS
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import build_at_start
 from sim.scenario.record.replay_record import as_recorded

@@ -6,8 +6,9 @@ from pathlib import Path, PurePosixPath
 
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.layout import CARD, SWEEP_CARD
+from sim.scenario.origin_note import MANIFEST, WORLDS
 
-RESULTS, WORLDS, README, MANIFEST = "results", "worlds", "README.md", "archive.json"
+RESULTS, README = "results", "README.md"
 MAX_BYTES = 50_000_000_000
 MAX_FILES, MAX_DEPTH = 10_000, 16
 LARGE = 64_000_000

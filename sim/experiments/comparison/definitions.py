@@ -1,4 +1,4 @@
-"""What a question or a measure asks, apart from its words for readers. Only equal definitions are compared."""
+"""What a question, a measure or an ending asks, apart from its words for readers. Only equal definitions are compared."""
 
 import re
 from collections.abc import Iterator
@@ -12,9 +12,9 @@ from sim.scenario.models.schema import Scenario
 FOR_READERS = {"title", "unit", "definition"}
 
 
-def definition_of(entry: BaseModel, scenario: Scenario) -> str:
-    """Return a question or measure with the facts, groups and endings that it names, regardless of spaces and quotes."""
-    values = entry.model_dump(mode="json", exclude=FOR_READERS, exclude_defaults=True)
+def definition_of(entry: BaseModel, scenario: Scenario, keys: set[str] | None = None) -> str:
+    """Return an entry, or its `keys`, with the facts, groups and endings that it names, regardless of spaces and quotes."""
+    values = entry.model_dump(mode="json", include=keys, exclude=FOR_READERS, exclude_defaults=True)
     texts = [f"{key}: {value}" for key, value in values.items() if value != END]
     for text in texts:  # the list grows, because a fact may name another
         texts += [one for one in _named_in(text, scenario) if one not in texts]

@@ -176,6 +176,7 @@ def compare_runs(first: RunTable, second: RunTable, derived: DerivedOutcomes, un
     endings = [
         {"name": ending, "meaning": title, "explanation": explained.get(ending, ""), **paired(f"{ENDING}_{ending}", sort="share")}
         for ending, title in _comparable_endings(summary, second_summary).items()
+        if f"{ENDING}_{ending}" not in unlike
     ]
     crises = [
         {key: entry[key] for key in ("name", "meaning", "unit")}

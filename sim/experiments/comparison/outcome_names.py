@@ -39,7 +39,7 @@ def outcomes_of_scenario(start: Start, until: int | None = None) -> Iterator[Nam
     yield from (NamedOutcome(one.name, STATISTIC, one.name, one.meaning) for one in STATISTICS)
     yield from (_measure(one.name, one.meaning, one.given, start.scenario) for one in reached_measures(start, until))
     yield from (_question(one.name, one.meaning, start.scenario) for one in reached_questions(start, until))
-    yield from (_ending(one.name, one.meaning) for one in scenario_endings(start.scenario, start.names))
+    yield from (_ending(one.name, one.meaning, start.scenario) for one in scenario_endings(start.scenario, start.names))
     yield from (_membership(state, start.names.text("states", index)) for index, state in enumerate(start.names.states))
 
 
@@ -48,7 +48,7 @@ def outcomes_of_batch(summary: Mapping[str, Any], columns: Iterable[str], scenar
     yield from (NamedOutcome(one["name"], STATISTIC, one["name"], one["meaning"]) for one in summary["statistics"])
     yield from (_measure(one["name"], one["meaning"], one.get("given"), scenario) for one in summary["measures"])
     yield from (_question(one["name"], one["meaning"], scenario) for one in summary.get("questions", ()))
-    yield from (_ending(one["name"], one["meaning"]) for one in summary.get("endings", ()))
+    yield from (_ending(one["name"], one["meaning"], scenario) for one in summary.get("endings", ()))
     states = (column.removeprefix(MEMBER) for column in columns if column.startswith(MEMBER))
     yield from (_membership(state, summary["names"]["states"].get(state, state)) for state in states)
 
@@ -63,8 +63,10 @@ def _question(name: str, title: str, scenario: Scenario | None) -> NamedOutcome:
     return NamedOutcome(QUESTION + name, A_QUESTION, QUESTION + name, title, definition=definition)
 
 
-def _ending(name: str, title: str) -> NamedOutcome:
-    return NamedOutcome(f"{ENDING}_{name}", AN_ENDING, f"{ENDING}_{name}", f"Ending: {title}")
+def _ending(name: str, title: str, scenario: Scenario | None) -> NamedOutcome:
+    entry, column = scenario and scenario.endings.get(name), f"{ENDING}_{name}"
+    definition = definition_of(entry, scenario, {"condition"}) if scenario and entry else None
+    return NamedOutcome(column, AN_ENDING, column, f"Ending: {title}", definition=definition)
 
 
 def _membership(state: str, title: str) -> NamedOutcome:

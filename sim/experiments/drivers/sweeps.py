@@ -40,6 +40,7 @@ from sim.scenario.load import LoadedScenario, load_for_runs
 from sim.scenario.models.schema import Scenario
 from sim.scenario.own_entries import own_entries
 from sim.scenario.record.late_start import build_at_start
+from sim.scenario.treatment import sentence_of
 from sim.utils.own_files import write_output
 
 
@@ -115,6 +116,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     options |= {name: getattr(request, name) for name in ("vary", "points", "outcomes", "overrides", "crises")}
     options["given"] = {one.name: one.given for one in described if one.given}
     options |= {"own": sorted({QUESTION + name for one in loaded for name in own_entries(one).get("questions", ())})}
+    options |= {"warnings": [*dict.fromkeys(sentence_of(warning) for one in loaded for warning in one.warnings)]}
     stored = {name: [*outcomes_of_scenario(start, last)] for name, start in starts.items()}
     options |= {"unlike": {name: sorted(unlike(next(iter(stored.values())), own)) for name, own in stored.items()}}
     return PlannedSweep(
@@ -122,7 +124,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     )
 
 
-def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None, display: Display) -> list[NamedOutcome]:
+def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None) -> list[NamedOutcome]:
     """Return the outcomes that a sweep of some scenarios can report. Raises ScenarioError, or OptionError for the date."""
     starts = [*map(build_at_start, _loaded(worlds, overrides))]
     return [*_outcomes(starts, _last_day(starts, until)).values()]

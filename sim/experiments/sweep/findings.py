@@ -89,7 +89,7 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     between = [one for one in between if one.outcome not in map(outcome_name, options.get("unlike", {}).get(one.world, ()))]
     title = f"Sweep of {', '.join(plan.worlds)}: {len(plan.points):,} points, {plan.runs:,} run{'s' * (plan.runs > 1)} each"
     blocks = as_blocks(plan.design, moved, between)
-    cautions = [*_design_cautions(plan), *_outcome_cautions(plan, table, columns, moved)]
+    cautions = [*options.get("warnings", ()), *_design_cautions(plan), *_outcome_cautions(plan, table, columns, moved)]
     cautions += _condition_cautions(table, columns, options.get("given", {}), between)
     data = {
         "format": FORMAT,

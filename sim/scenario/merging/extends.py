@@ -10,6 +10,7 @@ from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from sim.scenario.archive_paths import find_archive
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
 from sim.scenario.geography.foreign_columns import ColumnFilter
 from sim.scenario.merging.authorship import files_in
@@ -337,7 +338,7 @@ def _parent(
 def _second_meaning(own: MergedSource, path: KeyPath, name: str, file: Path) -> Diagnostic | None:
     """Return a warning if a parent's name means a file beside `file`, while commands take it for another scenario."""
     beside = find_beside(name, file)
-    if beside is None or beside == file.parent / name:
+    if beside is None or beside == file.parent / name or find_archive(file):  # an archive holds only the parents that it means
         return None
     try:
         other = find_elsewhere(name, file)
