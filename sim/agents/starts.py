@@ -19,7 +19,6 @@ from sim.rules.engine.run import Run
 from sim.rules.world.buffer import laid, plan
 from sim.rules.world.layout import Setting
 from sim.rules.world.parameters import PARAMETERS, SETTING
-from sim.rules.world.params.retired import RETIRED
 from sim.rules.world.uncertainty import VALUE
 from sim.scenario.build import Start
 from sim.scenario.load import load
@@ -126,8 +125,6 @@ def with_parameters(opening: Opening, values: Mapping[str, Any]) -> Opening:
                 value = float(value)
         if not isinstance(value, numbers.Real) or not parameter.low <= float(value) <= parameter.high:
             raise ValueError(f"{name} must be a number from {parameter.low:g} to {parameter.high:g}, not {value!r}")
-        if parameter.source == RETIRED:
-            warnings.warn(f"the parameter {name} is retired and has no effect", InputWarning, stacklevel=2)
         table[name][VALUE] = value
     if np.array_equal(buffer, opening.setting_buffer):
         return opening

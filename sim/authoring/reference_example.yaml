@@ -175,7 +175,7 @@ endings:
 indicators:
   fuel: {label: Fuel, expression: stock(fuel), states: [SUD], warn_below: 1}
 questions:
-  lasts: {title: The Pact lasts, expression: in_force(PACT)}
+  lasts: {title: The Pact lasts, expression: in_force(PACT), at: end}
 measures:
   belief: {title: Mean credibility, unit: index, expression: credibility(PACT), at: mean}
 expect:

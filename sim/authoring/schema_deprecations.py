@@ -3,7 +3,6 @@
 from collections.abc import Mapping
 
 from sim.authoring.shared_definitions import Schema, alternatives, with_alternatives
-from sim.rules.world.params.retired import NO_EFFECT
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.objectives import DIFFICULTIES
 from sim.scenario.models.rungs import WRITTEN
@@ -29,7 +28,7 @@ def add_deprecated(definitions: dict[str, Schema]) -> None:
         for key, node in definition.get("properties", {}).items():
             if node.get("deprecated") and "deprecationMessage" not in node:  # marked in its model
                 definition["properties"][key] = _former_key(node, node["description"])
-    definitions["Parameters"]["properties"] |= {name: _mark(NO_EFFECT) for name in RETIRED_PARAMETERS}
+    definitions["Parameters"]["properties"] |= {name: _mark("retired: it has no effect") for name in RETIRED_PARAMETERS}
 
 
 def _mark(remedy: str) -> Schema:

@@ -10,7 +10,7 @@ from sim.rules.vocab.history import CHARACTERS
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.crises import CrisisEffect
 from sim.scenario.models.effects import unconditional
-from sim.scenario.models.effects.diplomacy import RULERS, Leader, LeaderExit
+from sim.scenario.models.effects.diplomacy import RULERS, Character, Leader, LeaderExit
 from sim.scenario.models.effects.seats import Join, Leave
 from sim.scenario.models.effects.states import Split
 from sim.scenario.models.schema import Scenario
@@ -43,10 +43,15 @@ def describe_change(scenario: Scenario, name: str) -> str:
 def describe_characters(scenario: Scenario, name: str) -> list[str]:
     """Return "a hawk leads Russia" for each character that an event with a title gives. A label has them already."""
     event = scenario.events[name]
+    given = [effect.body() for effect in event.do if event.title]
     return [
         f"{_ruler(body.character)} leads {with_article(_name(scenario, body.state))}"
-        for effect in event.do
-        if event.title and isinstance(body := effect.body(), Leader) and body.character
+        for body in given
+        if isinstance(body, Leader) and body.character
+    ] + [
+        f"the leader of {with_article(_name(scenario, body.state))} stays, as {_ruler(body.to)}"
+        for body in given
+        if isinstance(body, Character)
     ]
 
 
@@ -69,6 +74,8 @@ def _label_effect(scenario: Scenario, effect: object) -> str:
         if effect.character:
             successor = f"{successor}, {_ruler(effect.character)}," if effect.name else _ruler(effect.character)
         return f"{_state(scenario, effect.state)}: {leaving}{successor} takes office"
+    if isinstance(effect, Character):
+        return f"{_state(scenario, effect.state)}: the leader in office governs as {_ruler(effect.to)}"
     if isinstance(effect, LeaderExit):
         return f"{_state(scenario, effect.state)}: the leader {LEADER_EXITS[effect.how]}"
     if isinstance(effect, Join | Leave):

@@ -14,7 +14,7 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import risk_of
 
 WORD = re.compile(r"[\w-]+")
-DEEDS = (opcodes.CRISIS, opcodes.LEADER, opcodes.LEADER_EXIT, opcodes.LEAVE, opcodes.FREEZE, opcodes.MERGE)
+DEEDS = (opcodes.CRISIS, opcodes.LEADER, opcodes.LEADER_EXIT, opcodes.CHARACTER, opcodes.LEAVE, opcodes.FREEZE, opcodes.MERGE)
 
 
 def _effects(steps: list[Instruction], line: int) -> Iterator[Instruction]:

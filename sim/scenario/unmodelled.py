@@ -12,7 +12,6 @@ NO_DETERRENCE = (
 DIRECTIONS = ("hardness", "turn", "loyalty")
 """The functions by which a condition reads a character."""
 CHARACTER_WORDS = f"{', '.join(CHARACTERS[1:-1])} or {CHARACTERS[-1]}"
-ONLY_BY_LEADER = f"only the effect `leader` gives a government a character ({CHARACTER_WORDS})"
 
 
 def remedy_for_nuclear(word: object) -> str | None:
@@ -28,13 +27,13 @@ def remedy_for_character(key: str, holder: object, state: object = None) -> str 
         holder: The key of the mapping that has it.
         state: The state that the author means, if that is known.
     """
-    example = f"`leader: {{state: {state if isinstance(state, str) else 'STATE'}, character: hawk}}`"
+    state = state if isinstance(state, str) else "STATE"
+    sitting, new = f"`character: {{state: {state}, to: hawk}}`", f"`leader: {{state: {state}, name: NAME, character: hawk}}`"
+    both = f"under an event's `do`, write {sitting} for the ruler in office, or {new} for a new one ({CHARACTER_WORDS})"
     if key in DIRECTIONS and holder in ("set", "shift", "leader", "leader_exit", "government", "states"):
-        return f"{key} follows from a character, and {ONLY_BY_LEADER}: write {example}"
+        return f"{key} follows from a character: {both}"
     if key != "character":
         return None
     if holder == "leader_exit":
-        return f"{ONLY_BY_LEADER}: name the successor with {example}, whose `how` says how the predecessor left"
-    if holder in ("government", "states"):
-        return f"{ONLY_BY_LEADER}: write {example} in an event, which may be on the first day"
-    return f"{ONLY_BY_LEADER}: write {example} under an event's `do`"
+        return f"give the successor a character ({CHARACTER_WORDS}) with {new}, whose `how` says how the predecessor left"
+    return f"write `government: {{character: hawk}}` ({CHARACTER_WORDS})" if holder == "states" else both

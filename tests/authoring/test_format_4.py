@@ -192,7 +192,7 @@ def test_a_pair_with_a_group_keeps_its_direction_and_yields_to_a_named_pair(old)
 @pytest.mark.parametrize(("text", "remedy"), [
     ("events: {riot: {if: stability(both) > 0}}", "any(both"),
     ("events: {riot: {decider: both, occurs: decided}}", "name one of its states"),
-    ("events: {riot: {if: place_held(a)}}", "`towns`"),
+    ("events: {riot: {if: place_held(nowhere)}}", "`towns`"),
     ("events: {riot: {do: [{shift: {reputation: ALF, by: 1}}]}}", "no effect changes"),
     ("events: {riot: {do: [{force: {organisation: PACT, kind: force, signed_by: members(PACT)}}]}}", "name the states"),
     ("cards: {gate: {answers: {a: {chance: 60%}}}}", "write 0.6"),

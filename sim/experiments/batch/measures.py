@@ -115,7 +115,7 @@ def scenario_questions(scenario: Scenario) -> list[MeasureSpec]:
             days = [one.at.isoformat() for one in events if one.at]
             states = [one for one in about if one in scenario.states] + [one.crisis.target for one in events if one.crisis]
             notes = {"about": about, "date": max(days) if days and len(days) == len(events) else "", "state": [*states, ""][0]}
-            title = in_language(scenario.questions[name].title)
+            title = in_language(scenario.questions[name].title) + scenario.questions[name].time_note(scenario.span.last)
             found.append(MeasureSpec(name, place, "share", "share", title, False, is_question=True, notes=notes))
     return found
 

@@ -7,7 +7,6 @@ from sim.experiments.description.rule_constants import rule_constants
 from sim.experiments.description.schedule import order_of_the_day
 from sim.rules.charter.articles import ARTICLES
 from sim.rules.world.parameters import PARAMETERS
-from sim.rules.world.params.retired import RETIRED
 from sim.rules.world.tables.quantities import REGISTER
 from sim.scenario.build import Start
 
@@ -23,8 +22,9 @@ def appendix(start: Start) -> list[str]:
     """Return the lines of the appendix, with the parameters' values in a scenario."""
     values = start.setting.parameters[0]
     variables = ((one.name, ", ".join(one.takes), one.column.unit, one.meaning) for one in REGISTER)
-    used = (one for one in PARAMETERS if one.source != RETIRED)
-    parameters = ((p.name, f"{float(values[p.name]):g}", f"{p.low:g} to {p.high:g}", p.unit, p.meaning, p.source) for p in used)
+    parameters = (
+        (p.name, f"{float(values[p.name]):g}", f"{p.low:g} to {p.high:g}", p.unit, p.meaning, p.source) for p in PARAMETERS
+    )
     constants = ((one.module, one.assignments(), one.reason) for one in rule_constants())
     functions = ((step.rule.removeprefix("sim."), step.when or "every day") for step in order_of_the_day())
     articles = ((one.label, one.title, one.status.replace("_", " ")) for one in ARTICLES)

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from sim.rules.engine import day
 
 WHEN = {
+    "now.daily_readings > 0": "while a question about all days is open",
     "is_due": "when a decision, legal deadline or deployment step is due",
     "is_scripted": "on Mondays, and when a scripted event is due",
     "is_living and (now.history_due <= today or now.history_seed != now.seed)": "with living history, when a risk is due",

@@ -8,7 +8,6 @@ from typing import NamedTuple
 
 from sim.rules.world.parameters import PARAMETERS
 from sim.rules.world.params.definition import Parameter
-from sim.rules.world.params.retired import RETIRED
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.common import Coded
 from sim.scenario.models.schema import Scenario
@@ -65,7 +64,7 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
         if pattern in RETIRED_PARAMETERS:
             retired.append(pattern)
             continue
-        named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern) and parameter.source != RETIRED]
+        named = [parameter for parameter in PARAMETERS if fnmatchcase(parameter.name, pattern)]
         if not named:
             near = difflib.get_close_matches(pattern, [parameter.name for parameter in PARAMETERS], 3)
             hint = f"did you mean {' or '.join(near)}?" if near else "article4 show rules --numbers lists them all"

@@ -7,10 +7,12 @@ import numpy as np
 
 from sim.game.cards.catalog import IN_TROUBLE, hottest
 from sim.game.core.position import GamePosition
+from sim.rules.compiler import call
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
+from sim.rules.world.facts import status_in_fight
 from sim.rules.world.layout import World
-from sim.rules.world.rng import hash_id
+from sim.scenario.models.places import place_number
 
 OUT = (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_EXPELLED)
 """The events that end a membership."""
@@ -45,8 +47,6 @@ class Past(NamedTuple):
     """States to which its own troops have gone."""
     guests: bool = False
     """Whether allied troops are currently in the country."""
-    fallen: frozenset[int] = frozenset()
-    """The numbers of the locations that an attacker currently holds, in any fight."""
     refused: bool = False
     """Whether its latest appeal for troops was refused, and none have come since it was made."""
 
@@ -113,7 +113,7 @@ class SeatHistory:
         if function == "troops_came":
             return first in self.read_past(second).came
         if function == "place_lost":
-            return hash_id(first) in self.read_past(self.state).fallen
+            return call(status_in_fight, self.game.space.world, place_number(self.game.scenario, first)) == words.LOST
         return OF_A_STATE[function](self.read_past(first))
 
 
@@ -150,11 +150,9 @@ def past_of(game: GamePosition, state_index: int, events: Iterable[np.record] | 
     dead += float(np.sum(world.theatres["dead"][fights] + world.theatres["civilians"][fights]))
     if fights.any() and hottest(world, state_index) >= IN_TROUBLE:
         fight = "on"
-    places, is_running = world.theatre_places, (world.theatres["crisis"] > 0)[:, np.newaxis]
-    fallen = frozenset(places["number"][is_running & (places["worth"] > 0.0) & (places["status"] == words.LOST)].tolist())
     guests = has_guests(world, state_index)
     refused = was_refused(state_index, events)
-    return Past(called, frozenset(came), round(dead), member, left, fight, lost, frozenset(sent), guests, fallen, refused)
+    return Past(called, frozenset(came), round(dead), member, left, fight, lost, frozenset(sent), guests, refused)
 
 
 def was_refused(state_index: int, events: Sequence[np.record]) -> bool:

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from sim.game.core.bookmarks import EVENING, FIRST_DAY, HOUR, bookmarks_of, last_day
+from sim.rules.engine.counts import begin_counts
 from sim.rules.script.goals import ENOUGH, SHORTEST_ROUND, begin_goals, goal_values
 from sim.rules.vocab import goals
 from sim.rules.vocab.calendars import FULL
@@ -128,9 +129,8 @@ class GoalBook:
         mark = marks[bookmark or FIRST_DAY]
         hour, evening = (min(last, last_day(self.scenario, mark, length).toordinal()) for length in (HOUR, EVENING))
         world.goal_clock[0] = (today, last if last - hour < SHORTEST_ROUND else hour, evening, 0, 0)
-        world.setbacks[...] = 0
+        begin_counts(world, self.setting)
         world.goals[...] = 0
-        world.main_fight[...] = 0
         if mark.fight is not None:
             world.main_fight["number"] = self.setting.script["number"][self.names.event(mark.fight)]
             world.main_fight["judges_until"] = hour * mark.ends_with_fight

@@ -106,7 +106,7 @@ def clause_wanted(world: WorldRows, setting: SettingRows, organisation: int, sta
     if procedure.rule > kinds.UNANIMITY:
         return (0.0 if leads else seat.grievance), clause, float(kinds.CONSENSUS)
     ballot = kinds.SIMPLE_MAJORITY if procedure.majority <= HALF else kinds.QUALIFIED_MAJORITY
-    let_down = seat.grievance if seat.asked > seat.helped else 0.0
+    let_down = seat.grievance if seat.asked + seat.asked_before > seat.helped + seat.helped_before else 0.0
     return (MODERATE * MODERATE if leads else let_down), clause, float(ballot)
 
 

@@ -25,6 +25,7 @@ from sim.rules.living_history import consequences, reaction, record, schedule, s
 from sim.rules.script import triggers as script
 from sim.rules.script.clauses import review_clauses, take_clause_initiatives
 from sim.rules.script.office_risks import review_office_risks
+from sim.rules.script.readings import take_daily
 from sim.rules.script.recorded_events import weigh_recorded
 from sim.rules.script.resources import review_quiet_week, review_resources
 from sim.rules.vocab import calendars, kinds
@@ -85,6 +86,8 @@ def simulate_day(world, setting):
     is_due = now.wake <= today or (is_month and is_new_year(today))
     is_scripted = is_week or now.script_due <= today
     is_busy = is_due
+    if now.daily_readings > 0:
+        take_daily(world, setting)
     if is_week and setting.resource_counts[0].supplies > 0:  # first, so that a player has seen the troops that wait
         review_assignments(world, setting)
     if is_due:
@@ -115,6 +118,8 @@ def simulate_day(world, setting):
         membership.consider_boycotts(world, setting)
     is_fought = now.theatre_due <= today
     if is_fought:
+        if now.daily_readings > 0:  # a fight may end on the day on which it began
+            take_daily(world, setting)
         if is_busy:  # today's turn must know of today's appeal
             reaction.follow_appeals(world, setting)
         advance_theatres(world, setting)

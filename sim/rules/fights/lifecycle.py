@@ -131,7 +131,7 @@ def open_theatres(world, setting):
         if record.stage == kinds.CRISIS_OPEN and record.theatre < 0 and record.opened == world.now[0].day:
             if has_places(record.kind):
                 record.theatre = open_theatre(world, setting, record)
-                if record.theatre >= 0 and world.main_fight[0].number != 0:
+                if record.theatre >= 0:
                     note_main_fight(world, setting, record.theatre)
                 break_off_other_wars(world, setting, record)
                 for force in range(world.now[0].deployments_used):

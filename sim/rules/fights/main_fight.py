@@ -1,4 +1,4 @@
-"""Count the ground and the lives that a game's main fight costs, for its goals. A bookmark names that fight under `fight`."""
+"""Count the ground and the lives that the main fight costs, for a game's goals and a scenario's questions."""
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.losses import KILLED
@@ -16,9 +16,12 @@ HEAVY_TOLL = 0.1
 @rarely_called
 @rule
 def note_main_fight(world: WorldRows, setting: SettingRows, theatre: int) -> None:
-    """Begin the count if a new theatre is the first of the game's main event."""
+    """Begin the count if a new theatre is the first of the event that a bookmark names or, outside a game, of an added event."""
     fight, contest = world.main_fight[0], world.theatres[theatre]
-    if fight.crisis == 0 and contest.event >= 0 and setting.script[contest.event].number == fight.number:
+    if fight.crisis > 0 or contest.event < 0:
+        return
+    is_added = world.goal_clock[0].began == 0 and setting.recorded[contest.event].is_added == 1
+    if is_added or setting.script[contest.event].number == fight.number:
         holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
         fight.crisis, fight.army = contest.crisis, holder.start + holder.distant
         fight.troops = holder.start + challenger.start

@@ -8,7 +8,7 @@ from sim.rules.fights.prospects import share_taken
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.world.calendars import has_calendar
-from sim.rules.world.facts import is_same_place
+from sim.rules.world.facts import named_place
 from sim.rules.world.gauges import has_gauges
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -18,13 +18,12 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
     """Record the places, land and government that the holder has lost when a theatre closes."""
     contest, holder = world.theatres[theatre], world.theatre_sides[theatre, words.HOLDER].state
     for index in range(words.PLACES):
-        if world.theatre_places[theatre, index].number == 0:
-            continue
-        for location in range(world.places.shape[0]):
-            if is_same_place(world, location, theatre, index):
-                status, place = final_status(world, theatre, index), world.theatre_places[theatre, index]
-                is_spared = contest.is_front == 1 and status == words.CONTESTED and depth_held(place) > 0.5 * TOWN_KM
-                world.places[location].lost = 0 if status == words.HELD or is_spared else 1
+        location = named_place(world, theatre, index)
+        if location >= 0:
+            status, place = final_status(world, theatre, index), world.theatre_places[theatre, index]
+            is_spared = contest.is_front == 1 and status == words.CONTESTED and depth_held(place) > 0.5 * TOWN_KM
+            world.places[location].lost = 0 if status == words.HELD or is_spared else 1
+            world.places[location].fell_with_government = 1 if contest.outcome == words.GOVERNMENT_FALLEN else 0
     if holder < 0:
         return
     world.setbacks[holder].ground_lost = share_lost(world, theatre)

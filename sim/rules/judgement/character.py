@@ -27,6 +27,13 @@ def character_term(world: WorldRows, setting: SettingRows, proposal: ProposalRow
 
 @always_inlined
 @rule
+def new_since(world: WorldRows, state: int) -> int:
+    """Return the day on which a government last got a new leader or a character."""
+    return max(world.states[state].leader_since, world.governments[state].character_since)
+
+
+@always_inlined
+@rule
 def is_under_review(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
     """Return whether a new government's character inclines it to freeze, resume or seek a membership, and it has yet to move."""
     has_character = world.governments[state].character != history.NO_CHARACTER
@@ -37,7 +44,7 @@ def is_under_review(world: WorldRows, setting: SettingRows, organisation: int, s
 @rule
 def is_inclined(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
     """Return `is_under_review` for a government that has a character. Few have one, so this stays out of the monthly loop."""
-    seat, since = world.seats[organisation, state], world.states[state].leader_since
+    seat, since = world.seats[organisation, state], new_since(world, state)
     loyalty = loyalty_to(world, organisation, state)
     if loyalty == 0.0 or seat.moved_on > since or world.now[0].day - since >= setting.parameters[0].occasion_days:
         return False

@@ -2,7 +2,7 @@
 
 from sim.rules.compiler import always_inlined, entry, rule
 from sim.rules.judgement.attachment import tie
-from sim.rules.judgement.character import is_under_review, loyalty_to, rival_grouping
+from sim.rules.judgement.character import is_under_review, loyalty_to, new_since, rival_grouping
 from sim.rules.judgement.terms import is_war
 from sim.rules.vocab import kinds, questions
 from sim.rules.vocab.arithmetic import clamp, exp, hazard_probability, logistic
@@ -193,7 +193,7 @@ def has_new_leader(world, setting, state):
 
     The other opportunities, the end of a term and the ratification of new law, are separate decisions.
     """
-    return world.now[0].day - world.states[state].leader_since < setting.parameters[0].occasion_days
+    return world.now[0].day - new_since(world, state) < setting.parameters[0].occasion_days
 
 
 @rule

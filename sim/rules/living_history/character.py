@@ -24,12 +24,12 @@ def shift_with_patron(world: WorldRows, setting: SettingRows, state: int, patron
 @rarely_called
 @rule
 def give_character(world: WorldRows, setting: SettingRows, state: int, character: int) -> None:
-    """Give a new government a character (`history.CHARACTERS`), and turn it between the patrons.
+    """Give a government a character (`history.CHARACTERS`), and turn it between the patrons.
 
     A character is measured against the record, so the turn of an earlier one is not made twice.
     """
     first, second, government = setting.history[0].first_patron, setting.history[0].second_patron, world.governments[state]
-    government.character = character
+    government.character, government.character_since = character, world.now[0].day
     log_event(world, kinds.E_CHARACTER, who=state, detail=character)
     if first >= 0 and second >= 0:
         wanted = history.HAWKISH_PATRON if character == history.HAWK and is_patron(setting, state) else history.TURN[character]

@@ -95,7 +95,8 @@ def notice_turns(world: WorldRows, setting: SettingRows) -> None:
                 answer_turn(world, setting, state)
             government, patrons = world.governments[state], setting.history[0]
             has_turned = abs(government.turn) > setting.parameters[0].course_tolerance and not is_patron(setting, state)
-            if has_turned and world.now[0].day in (government.left_course_on, world.states[state].leader_since):
+            changes = (government.left_course_on, government.character_since, world.states[state].leader_since)
+            if has_turned and world.now[0].day in changes:
                 welcome(world, setting, patrons.second_patron if government.turn > 0.0 else patrons.first_patron, state)
 
 

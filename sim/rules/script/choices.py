@@ -57,36 +57,36 @@ def offer_choice(world, setting, event):
 def weigh_options(world, setting, line, legal, u):
     """Select a lawful option by weight using the uniform number `u`. Return (option, its probability).
 
-    Negative weights count as 0. If all weights are 0, the first lawful option is selected.
+    Negative weights count as 0. If all weights are 0, the lawful options are equally likely.
     """
-    count = setting.instructions[line].c
-    total = 0.0
-    first = -1
-    for option in range(count):
+    total, least = 0.0, least_weight(world, setting, line, legal)
+    for option in range(setting.instructions[line].c):
         if (legal >> option) & 1 == 1:
-            total += weight(world, setting, line + 1 + option)
-            if first < 0:
-                first = option
-    if total <= 0.0:
-        return first, 1.0
-    reached = 0.0
-    last = first
-    for option in range(count):
-        if (legal >> option) & 1 == 1:
-            own = weight(world, setting, line + 1 + option)
-            reached += own
-            if own > 0.0:
-                last = option
-                if u * total < reached:
-                    return option, own / total
-    return last, weight(world, setting, line + 1 + last) / total
+            total += weight(world, setting, line + 1 + option, least)
+    reached, last, own = 0.0, -1, 0.0
+    for option in range(setting.instructions[line].c):
+        found = weight(world, setting, line + 1 + option, least) if (legal >> option) & 1 == 1 else 0.0
+        if found > 0.0:
+            reached, last, own = reached + found, option, found
+            if u * total < reached:
+                break
+    return last, own / total
 
 
 @rule
-def weight(world, setting, row):
-    """Return an option's weight, which defaults to 1."""
+def least_weight(world: WorldRows, setting: SettingRows, line: int, legal: int) -> float:
+    """Return 1 if no lawful option has any weight, so that none is preferred; otherwise 0."""
+    for option in range(setting.instructions[line].c):
+        if (legal >> option) & 1 == 1 and weight(world, setting, line + 1 + option, 0.0) > 0.0:
+            return 0.0
+    return 1.0
+
+
+@rule
+def weight(world, setting, row, least):
+    """Return an option's weight, which defaults to 1, but no less than `least`."""
     first = setting.instructions[row].b
-    return max(0.0, value(world, setting, first)) if first > 0 else 1.0
+    return max(least, value(world, setting, first)) if first > 0 else 1.0
 
 
 @rule
@@ -100,8 +100,9 @@ def settle_choice(world, setting, question):
     line = choice_of(setting, event)
     if decision.option < 0:
         if begin_decision(world, question) >= 0:  # the weights are recorded, and the reader normalises them
+            least = least_weight(world, setting, line, decision.legal)
             for option in range(setting.instructions[line].c):
-                note_chance(world, option, weight(world, setting, line + 1 + option))
+                note_chance(world, option, weight(world, setting, line + 1 + option, least))
             end_question(world)
         occasion = derive_key(setting.script[event].number, 2, world.events[event].fired)
         u = random_uniform(world.now[0].seed, L_SCRIPT, occasion, world.states[state].number, 0)

@@ -5,7 +5,7 @@ from sim.rules.script.due_days import make_due
 from sim.rules.script.effects_crises import change_crises
 from sim.rules.script.effects_deals import make_deal
 from sim.rules.script.effects_diplomacy import apply_diplomatic_effect
-from sim.rules.script.effects_leaders import change_leader
+from sim.rules.script.effects_leaders import change_leader, turn_leader
 from sim.rules.script.effects_organisations import change_organisation
 from sim.rules.script.effects_seats import change_seat
 from sim.rules.script.effects_stage import change_stage
@@ -18,6 +18,7 @@ from sim.rules.script.office_risks import review_office_risks
 from sim.rules.script.opcodes import (
     AMOUNT,
     APPEAR,
+    CHARACTER,
     CHOICE,
     CRISIS,
     DEAL,
@@ -99,6 +100,8 @@ def apply_effects(world, setting, first, event):
             change_quantity(world, setting, step, amount, is_recorded=event >= 0 and setting.recorded[event].in_record == 1)
         elif step.op == LEADER or step.op == LEADER_EXIT:
             change_leader(world, setting, line, event, amount)
+        elif step.op == CHARACTER:
+            turn_leader(world, setting, step.a, step.b, event)
         elif step.op == DEAL:
             make_deal(world, setting, line, amount)
         elif step.op == SET_GARRISON:

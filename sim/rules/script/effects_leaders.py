@@ -1,4 +1,4 @@
-"""The effects `leader` and `leader_exit`."""
+"""The effects `leader`, `leader_exit` and `character`."""
 
 from sim.rules.compiler import rule
 from sim.rules.living_history.character import end_character, give_character
@@ -31,6 +31,13 @@ def remove_leader(world: WorldRows, setting: SettingRows, state: int, how: int, 
     elif how == kinds.VOTED_OUT:
         lose_office(world, state, history.BY_ELECTION)
         end_character(world, setting, state)
+
+
+@rule
+def turn_leader(world: WorldRows, setting: SettingRows, state: int, character: int, event: int) -> None:
+    """Apply `character`: the leader in office stays, and governs with another."""
+    log_event(world, kinds.E_LEADER_TURNED, who=state, subject=event, detail=character)
+    give_character(world, setting, state, character)
 
 
 @rule

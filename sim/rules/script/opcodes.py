@@ -178,8 +178,8 @@ OUTCOME = question(
 )  # fmt: skip
 DISPUTED = question("disputed", PAIR, A_TRUTH, "whether the two states have an open dispute")
 OWES = question("owes", PAIR, A_TRUTH, "whether the first state owes the second a promise", example="owes(ARM, RUS)")
-PROMISES_KEPT = question("promises_kept", (STATE,), A_NUMBER, "how many promises the state has kept")
-PROMISES_BROKEN = question("promises_broken", (STATE,), A_NUMBER, "how many promises the state has broken")
+PROMISES_KEPT = question("promises_kept", (STATE,), A_NUMBER, "how many promises the state has kept since the run or game began")
+PROMISES_BROKEN = question("promises_broken", (STATE,), A_NUMBER, "how many promises the state has broken since then")
 THREAT_METER = question(
     "threat_meter", (STATE,), A_NUMBER, "the Threat meter, 0 to 100: the risk of an invasion or a rising, and present fighting",
     example="threat_meter(KGZ) > 50", high=100.0,
@@ -192,7 +192,9 @@ TRUST_METER = question(
     "trust_meter", (STATE,), A_NUMBER, "the Trust meter, 0 to 100: the chance that allies send troops against an attack",
     example="trust_meter(KGZ) > 50", high=100.0,
 )  # fmt: skip
-PLACE_HELD = question("place_held", (PLACE,), A_TRUTH, "whether a town, or a place of a crisis, is neither lost nor contested")
+PLACE_HELD = question(
+    "place_held", (PLACE,), A_TRUTH, "whether a town, a capital or a place of a crisis is neither lost nor contested"
+)
 OVERTHROWN = question(
     "overthrown", (STATE,), A_TRUTH, "whether a government of the state has been overthrown since the run or game began",
     follows=(SETBACKS, "overthrown"),
@@ -354,6 +356,7 @@ LEADER = effect(
     "a new leader comes to power",
 )
 LEADER_EXIT = effect("leader_exit", ("a: state", "b: how (`kinds.EXITS`)", "x: shift of stability"), "a leader leaves office")
+CHARACTER = effect("character", ("a: state", "b: character (`history.CHARACTERS`)"), "the leader in office gets a character")
 RECOGNITION = effect("recognition", ("a: organisation", "b: state that asks"), "asks the members to recognise what a state wants")
 POLL = effect("poll", ("a: state", "b: organisation"), "reports current public opinion in the chronicle")
 MESSAGE = effect("message", ("a: which message of the event",), "writes the author's message to the chronicle")

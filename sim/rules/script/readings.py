@@ -1,16 +1,17 @@
 """Readings: the numbers that a scenario records for each run, namely its measures and the players' objectives.
 
-A reading is taken on a date, accumulated over all weeks, or taken at the end. Accumulated values are in the world state, so saves
-include them. Computing the final values does not change the state.
+A reading is taken on a date, accumulated over all weeks or days, or taken at the end. Accumulated values are in the world state,
+so saves include them. Computing the final values does not change the state.
 """
 
-from sim.rules.compiler import entry, rule
+from sim.rules.compiler import entry, rarely_called, rule
 from sim.rules.compiler.ffi import Reals
 from sim.rules.script.goals import judge_goals
 from sim.rules.script.interpreter import value
-from sim.rules.vocab.readings import ALWAYS, AT_DAY, BY_DAY, FIRST, HIGHEST, LOWEST, MEAN, NOT_YET
+from sim.rules.vocab.readings import ALWAYS, AT_DAY, BY_DAY, FIRST, HIGHEST, LOWEST, MEAN, NOT_YET, ON_ANY_DAY, ON_EVERY_DAY
 from sim.rules.vocab.readings import WAYS as WAYS
 from sim.rules.world.layout import Setting, World
+from sim.rules.world.row_types import SettingRows, WorldRows
 
 
 @rule
@@ -30,6 +31,25 @@ def take_dated(world, setting):
                 now.reading_due = min(now.reading_due, asked.day)
 
 
+@rarely_called
+@rule
+def take_daily(world: WorldRows, setting: SettingRows) -> None:
+    """Settle the readings over all days that the present state decides."""
+    for number in range(setting.asked.shape[0]):
+        asked, reading = setting.asked[number], world.readings[number]
+        if (asked.way == ON_ANY_DAY or asked.way == ON_EVERY_DAY) and reading.taken == 0:
+            found = value(world, setting, asked.first)
+            if (found != 0.0) == (asked.way == ON_ANY_DAY):
+                reading.value, reading.taken = found, 1
+                world.now[0].daily_readings -= 1
+
+
+@rule
+def days_into_run(world: WorldRows) -> float:
+    """Return the days since the run began."""
+    return float(world.now[0].day - world.now[0].counted_from)
+
+
 @rule
 def take_weekly(world, setting, number):
     """Update a weekly reading. Return True if it must be updated next week even if nothing changes."""
@@ -40,7 +60,7 @@ def take_weekly(world, setting, number):
     found = value(world, setting, asked.first)
     if asked.way == FIRST:
         reading.taken = 1 if found != 0.0 else 0
-        reading.value = float(today - world.now[0].first_day) if found != 0.0 else NOT_YET
+        reading.value = days_into_run(world) if found != 0.0 else NOT_YET
         return False
     if asked.way == BY_DAY or asked.way == ALWAYS:
         reading.value = 1.0 if found != 0.0 else 0.0
@@ -72,7 +92,7 @@ def reading_now(world, setting, number):
     if asked.way == HIGHEST:
         return max(found, reading.value) if reading.weeks > 0 else found
     if asked.way == FIRST:
-        return float(world.now[0].day - world.now[0].first_day) if found != 0.0 else NOT_YET
+        return days_into_run(world) if found != 0.0 else NOT_YET
     if asked.way == BY_DAY and world.now[0].day > asked.day:
         return 0.0
     if asked.way == ALWAYS and (reading.taken == 1 or world.now[0].day > asked.day):

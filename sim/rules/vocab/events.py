@@ -941,7 +941,7 @@ E_COURTED = event(
 )
 E_CHARACTER = event(
     "character stated", "offices",
-    "the new government of {who} is {detail|like the old one}",
+    "the government of {who} is {detail|like the old one}",
     detail="character", is_quiet=True,
 )
 E_PRICE_ASKED = event(
@@ -1001,6 +1001,11 @@ E_ALLY_KEPT = event(  # `value` is the dependence that is added
     "{whom|an ally} is tired of the war, and {who} pays for its support with a treaty that makes it more dependent for good",
 )
 E_ALLY_UNPAID = event("ally unpaid", "forces", "{whom|an ally} is tired of the war, and {who} refuses its price for staying")
+E_LEADER_TURNED = event(
+    "leader turned", "offices",
+    "the leader of {who} stays in office, and the government is now {detail|as before}",
+    detail="character",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

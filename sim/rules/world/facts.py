@@ -79,8 +79,9 @@ def troops_hosted(world: WorldRows, host: int) -> float:
 
 @rule
 def departures(world: WorldRows, organisation: int) -> int:
-    """Return how many states have left, been expelled, given notice or frozen their membership since the game began."""
-    count, began = 0, max(world.goal_clock[0].began, world.now[0].first_day + 1)
+    """Return how many states have left, been expelled, given notice or frozen their membership since the run or game began."""
+    now = world.now[0]
+    count, began = 0, max(now.first_day + 1, max(now.counted_from, world.goal_clock[0].began))  # an older save has only the last
     for state in range(world.states.shape[0]):
         seat = world.seats[organisation, state]
         is_out = seat.status == kinds.LEFT or seat.status == kinds.EXPELLED
@@ -102,22 +103,33 @@ def interest_in(world: WorldRows, state: int, kind: int, subject: int) -> float:
 
 
 @rule
-def is_same_place(world: WorldRows, location: int, theatre: int, index: int) -> bool:
-    """Return whether a location of a theatre is a named place: it has its id, or is the town at its coordinates."""
-    named, site = world.places[location], world.theatre_places[theatre, index]
-    if site.number != named.number and (site.longitude != named.longitude or site.latitude != named.latitude):
-        return False
-    is_town = named.is_town == 1 and words.CAPITAL <= site.kind <= words.TOWN
-    return site.number != 0 and (is_town or site.number == named.number)
+def named_place(world: WorldRows, theatre: int, index: int) -> int:
+    """Return the row of `places` for a location of a theatre, or -1. One that a crisis does not name is known by its position."""
+    site, found = world.theatre_places[theatre, index], -1
+    number, longitude, is_town = site.number, site.longitude, words.CAPITAL <= site.kind <= words.TOWN
+    for location in range(world.places.shape[0] if number != 0 else 0):
+        named = world.places[location]
+        if named.number == number:
+            return named.same_as
+        if named.longitude == longitude and named.latitude == site.latitude and named.is_town == 1 and is_town:
+            found = named.same_as
+    return found
+
+
+@rule
+def status_in_fight(world: WorldRows, location: int) -> int:
+    """Return a named place's status (`theatre.STATUSES`) in a fight that is still on, or -1 if there is none over it."""
+    status = -1
+    for theatre in range(world.theatres.shape[0]):
+        if world.theatres[theatre].crisis > 0:
+            for index in range(words.PLACES):
+                if named_place(world, theatre, index) == world.places[location].same_as:
+                    status = world.theatre_places[theatre, index].status
+    return status
 
 
 @rule
 def place_held(world: WorldRows, location: int) -> bool:
     """Return False if a challenger holds or contests a named place today, during a fight or since its end."""
-    is_lost = world.places[location].lost == 1
-    for theatre in range(world.theatres.shape[0]):
-        if world.theatres[theatre].crisis > 0:
-            for index in range(words.PLACES):
-                if is_same_place(world, location, theatre, index):
-                    is_lost = world.theatre_places[theatre, index].status != words.HELD
-    return not is_lost
+    status = status_in_fight(world, location)
+    return status == words.HELD if status >= 0 else world.places[world.places[location].same_as].lost == 0

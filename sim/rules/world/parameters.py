@@ -15,7 +15,6 @@ from sim.rules.world.params.dynamics import DYNAMICS_PARAMETERS
 from sim.rules.world.params.finance import FINANCE_PARAMETERS
 from sim.rules.world.params.history import HISTORY_PARAMETERS
 from sim.rules.world.params.judgement import JUDGEMENT_PARAMETERS
-from sim.rules.world.params.retired import UNUSED_PARAMETERS
 from sim.rules.world.params.script import SCRIPT_PARAMETERS
 from sim.rules.world.params.theatre import THEATRE_PARAMETERS
 from sim.rules.world.params.wars import WAR_PARAMETERS
@@ -34,7 +33,6 @@ PARAMETERS: tuple[Parameter, ...] = (
     *CALENDAR_PARAMETERS,
     *FINANCE_PARAMETERS,
     *WAR_PARAMETERS,
-    *UNUSED_PARAMETERS,
 )
 
 

@@ -25,6 +25,7 @@ from sim.scenario.models.effects.deals import Promise
 from sim.scenario.models.effects.entry import EffectEntry
 from sim.scenario.models.effects.operands import listed
 from sim.scenario.models.encoder import Instruction, Lookup, ScriptError
+from sim.scenario.models.fronts import capital_ids
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.triggers import RateEntry
@@ -337,13 +338,10 @@ def nothing_asked(name: str, card: CardEntry, path: KeyPath) -> Iterator[ScriptE
 
 
 def towns_of(scenario: Scenario) -> dict[str, Spot]:
-    """Return every capital and town of a scenario by its English name."""
-    found: dict[str, Spot] = {}
-    for state in scenario.states.values():
-        for town in state.towns.values():
-            name = town.name.get("en") or next(iter(town.name.values()))
-            found[name] = Spot(name, *town.at)
-    for state in scenario.states.values():
-        name = state.capital.name.get("en") or next(iter(state.capital.name.values()))
-        found[name] = Spot(name, state.capital.longitude, state.capital.latitude)
+    """Return every capital and town of a scenario by its English name and by its ids."""
+    states, found = scenario.states, dict[str, Spot]()
+    towns = [([id], town.name, town.at) for state in states.values() for id, town in (state.front_towns | state.towns).items()]
+    for ids, texts, at in (*towns, *((capital_ids(id, one), one.capital.name, one.capital.at) for id, one in states.items())):
+        name = texts.get("en") or next(iter(texts.values()))
+        found |= dict.fromkeys((name, *ids), Spot(name, *at))
     return found

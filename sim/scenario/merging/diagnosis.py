@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from sim.scenario.bytecode.compile_cards import compile_cards
 from sim.scenario.bytecode.compile_script import Script, compile_script
+from sim.scenario.bytecode.question_times import with_question_times
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.merging.hidden_events import add_hidden_events
 from sim.scenario.merging.implied_pieces import implied_pieces, with_pieces
@@ -16,9 +17,11 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.text_files import MAX_FAULTS
+from sim.scenario.sitting_rulers import with_sitting_rulers
 from sim.scenario.start_dates import with_beginnings
 from sim.scenario.validation.check_borders import check_borders
 from sim.scenario.validation.check_events import check_dates
+from sim.scenario.validation.check_meanings import check_questions
 from sim.scenario.validation.checks import consistency_errors
 from sim.scenario.validation.context import ValidationContext
 from sim.scenario.validation.pydantic_errors import invalid_paths, validated
@@ -66,10 +69,12 @@ def _diagnose(written: MergedSource) -> Diagnosis:
         # A card's error is repeated in its hidden events, under a name that the author has never seen.
         faults = [fault for fault in faults if not _is_hidden(fault.path)] or faults
         return Diagnosis(faults + unknown + (_errors_in_the_rest(written) if len(faults) < MAX_FAULTS else []))
-    scenario = with_beginnings(scenario)
+    scenario = with_sitting_rulers(with_beginnings(scenario))
     while True:
         names = Names.of(scenario)
-        inconsistent = consistency_errors(ValidationContext(scenario, written))
+        scenario = with_question_times(scenario, names)
+        check_questions(review := ValidationContext(scenario, written), names)
+        inconsistent = consistency_errors(review)
         script, errors = _compiled(scenario, names, written)
         if not (pieces := implied_pieces(scenario, inconsistent + errors)):
             return Diagnosis(faults + unknown + inconsistent + errors, scenario, names, script)

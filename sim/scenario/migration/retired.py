@@ -1,6 +1,5 @@
 """Parameters and charter keys that an earlier release had and that no rule reads any longer."""
 
-from sim.rules.world.params.retired import UNUSED_PARAMETERS
 from sim.scenario.errors import Diagnostic
 from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -9,18 +8,19 @@ RETIRED_PARAMETERS = (
     "war_attrition", "war_attrition_most", "war_repulse", "ally_weight", "insurgency_men", "insurgency_force_ratio",
     "insurgency_growth", "unrest_growth", "aid_insurgency", "mission_calm", "lift_army", "relief_unrest", "relief_insurgency",
     "relief_terror", "relief_fighting", "half_force_unrest", "half_force_insurgency", "half_force_terror",
-    "half_force_fighting", "appeal_price", *(parameter.name for parameter in UNUSED_PARAMETERS),
+    "half_force_fighting", "appeal_price", "deterrence_charter_cases", "deterrence_plain_reading", "fidelity_half_life",
+    "army_beaten", "attack_skill", "will_halted", "contribute_solidarity", "contribute_dependence", "contribute_overstretch",
+    "contribute_distance", "contribute_opinion", "contribute_grievance", "sought_noise", "sought_step", "boycott_days",
+    "press_days", "own_stability_need",
 )  # fmt: skip
 RETIRED_RANGES = {"freeze_rate": (0.1, 2.0)}
 """Values, from the first up to the second, that were valid before the parameter's formula changed its scale."""
-STILL_READABLE = ("will_halted",)
-"""Retired parameters that keep the value that a scenario gives them, because released programs read it back from the model."""
 RETIRED_CHARTER_KEY = "breaches_to_expel"
 """The only key of a format-1 charter that format 2 cannot express."""
 
 
 def drop_retired_parameters(written: MergedSource) -> list[Diagnostic]:
-    """Remove retired parameters, and values on a retired scale, from a scenario, but for `STILL_READABLE`. Warn of each."""
+    """Remove retired parameters, and values on a retired scale, from a scenario. Warn of each."""
     given = written.data.get("parameters")
     warnings = []
     for name, value in list(given.items()) if isinstance(given, dict) else ():
@@ -32,8 +32,7 @@ def drop_retired_parameters(written: MergedSource) -> list[Diagnostic]:
             continue
         hint = "remove it; `article4 show rules --numbers` lists the current parameters and their ranges"
         warnings.append(written.fault("retired-parameter", ("parameters", name), message, hint, at_key=True, severity="warning"))
-        if name not in STILL_READABLE:
-            written.drop(("parameters", name))
+        written.drop(("parameters", name))
     return warnings
 
 

@@ -25,6 +25,7 @@ from sim.rules.world.tables.quantities import (
 )
 from sim.scenario.errors import Diagnostic, declare_or_use, did_you_mean, quote
 from sim.scenario.models.event_search import suggest_event
+from sim.scenario.models.places import named_places, place_number
 from sim.scenario.models.protocols import NameIndex, ScenarioView
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -77,14 +78,6 @@ class ScriptError(NamedTuple):
         return replace(found, place=place)
 
 
-def named_places(scenario: ScenarioView) -> tuple[str, ...]:
-    """Return the ids of a scenario's towns and of the places that the crises of its events name, sorted."""
-    crises = [event.crisis for event in scenario.events.values()]
-    bodies = [effect.body() for event in scenario.events.values() for effect in event.do if effect.key() == "crisis"]
-    towns = {name for state in scenario.states.values() for name in state.towns}
-    return tuple(sorted(towns | {name for crisis in (*crises, *bodies) for name in getattr(crisis, "places", ())}))
-
-
 @dataclass
 class Lookup:
     """Resolves a scenario's ids and collects the errors found."""
@@ -123,7 +116,9 @@ class Lookup:
     def number(self, sort: str, name: str) -> int:
         """Return the index of an id, or -1 if it is unknown."""
         name = self.aliases.get((STATE if sort == PIECE else sort, name), name)
-        if sort in (PLACE, ENDING, FACT, ASK, MOTION) or sort in VOCABULARIES:
+        if sort == PLACE:
+            return place_number(self.scenario, name)
+        if sort in (ENDING, FACT, ASK, MOTION) or sort in VOCABULARIES:
             known = self.known(sort)
             return known.index(name) if name in known else -1
         if sort in (FLAG, VARIABLE):
@@ -153,7 +148,7 @@ class Lookup:
                 f"write any({name}, …) or all({name}, …) about `it`" if text else "name one of its states here"
             )
         elif sorts == (PLACE,):
-            hint = hint or "declare it under a state's `towns`, even if it is the capital, or under the `places` of a crisis"
+            hint = hint or "declare it under a state's `towns`, or under the `places` of a crisis"
         if hint is None and all(sort in (*SORTS, ENDING, FACT) for sort in sorts):
             sections = ["map.pieces" if sort == PIECE else plural(sort) for sort in sorts]
             hint = declare_or_use(sections, () if EVENT in sorts else candidates)  # events include hidden ones

@@ -5,6 +5,7 @@ straight lines, and all constants are set by judgement.
 """
 
 import math
+import re
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from typing import Any, NamedTuple
@@ -70,6 +71,12 @@ def _points_of(state: StateView) -> tuple[At, ...]:
     return (state.capital.longitude, state.capital.latitude), *(town.at for town in state.towns.values())
 
 
+def capital_ids(name: str, state: StateView) -> tuple[str, ...]:
+    """Return the ids of the capital of the state `name`, such as `RUS-capital` and `moscow`."""
+    called = "-".join(re.findall(r"\w+", state.capital.name.get("en", "").lower()))
+    return f"{name}-capital", *([called] if called else [])
+
+
 class Country:
     """The towns of one state, and the ways into it."""
 
@@ -78,7 +85,7 @@ class Country:
         self.states, self.name, state = states, name, states[name]
         self.capital = f"{name}-capital"
         seat = Town(self.capital, state.capital.name, (state.capital.longitude, state.capital.latitude), airfield=True)
-        self.towns, ids = {self.capital: seat}, {CAPITAL_ID: self.capital}
+        self.towns, ids = {self.capital: seat}, dict.fromkeys((CAPITAL_ID, *capital_ids(name, state)), self.capital)
         for id, entry in (*state.towns.items(), *(item for item in state.front_towns.items() if item[0] not in state.towns)):
             ids[id] = self.capital if km_between(entry.at, seat.at) < SAME_PLACE else id
             town = seat if ids[id] == self.capital else Town(id, entry.name, entry.at, airfield=entry.airfield)

@@ -1,12 +1,14 @@
 """The parts of a scenario that describe living history: governments, conditioned events and the reference."""
 
-from typing import Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal
 
 from pydantic import BeforeValidator, Field
 
 from sim.rules.vocab import history
 from sim.rules.world.tables.history import REFERENCE_INPUTS
-from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict, Text
+from sim.scenario.errors import did_you_mean
+from sim.scenario.models.common import Day, Identifier, Share, Signed, Strict, Text, unknown_word
+from sim.scenario.unmodelled import CHARACTER_WORDS
 
 Regime = Literal[history.REGIMES[1:]]  # type: ignore[valid-type]
 Pair = Annotated[tuple[Identifier, Identifier], Field(strict=False)]
@@ -14,6 +16,20 @@ Year = Annotated[int, Field(ge=1, le=9999)]
 Input = Literal[tuple(field.name for field in REFERENCE_INPUTS.fields)]  # type: ignore[valid-type]
 Amount = Annotated[float, Field(ge=-100.0, le=100.0)]
 Term = Annotated[int, Field(ge=1, le=20)]
+
+
+def _known_character(word: object) -> object:
+    if isinstance(word, str) and word not in history.CHARACTERS[1:]:
+        meant = did_you_mean(word, history.CHARACTERS[1:])
+        hint = f"{meant} A character is {CHARACTER_WORDS}" if meant else f"write {CHARACTER_WORDS}, or leave the key out"
+        raise unknown_word("character", word, history.CHARACTERS[1:], hint)
+    return word
+
+
+if TYPE_CHECKING:
+    CharacterWord = str
+else:
+    CharacterWord = Annotated[Literal[history.CHARACTERS[1:]], BeforeValidator(_known_character)]
 
 
 class ElectionsEntry(Strict):
@@ -41,6 +57,7 @@ class GovernmentEntry(Strict):
         default_factory=list, description="names for generated leaders, used before those that ship for the state's id"
     )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
+    character: CharacterWord | None = Field(None, description="the character of whoever rules on the day on which runs begin")
     orientation: Signed = Field(0.0, description="alignment with the first of `patrons` (-1) or the second (1)")
     elections: ElectionsEntry = Field(default_factory=ElectionsEntry, description="its calendar while it is a democracy")
     source: str | None = None

@@ -3,6 +3,7 @@
 All three use the expression language of event conditions (`sim.scenario.bytecode.expressions`).
 """
 
+import re
 from datetime import date
 from typing import TYPE_CHECKING, Annotated, Literal, get_args
 
@@ -17,7 +18,7 @@ if TYPE_CHECKING:
 else:
     Level = Literal[LEVELS]
 
-END = "end"
+END, EVER, ALWAYS = "end", "ever", "always"
 MEASURED = (END, "mean", "lowest", "highest", "first")
 """Undated ways to take a measure: on the last day, aggregated over all weeks, or as the days until it first holds."""
 
@@ -25,6 +26,11 @@ _DATE = {"type": "string", "pattern": "^[0-9]{4}-[0-9]{2}-[0-9]{2}$"}
 LastOrDay = Annotated[date | str, BeforeValidator(day_or_word(END)), WithJsonSchema({"anyOf": [{"enum": [END]}, _DATE]})]
 MeasuredOn = Annotated[
     date | str, BeforeValidator(day_or_word(*MEASURED)), WithJsonSchema({"anyOf": [{"enum": [*MEASURED]}, _DATE]})
+]
+AskedOn = Annotated[
+    date | str,
+    BeforeValidator(day_or_word(END, EVER, ALWAYS)),
+    WithJsonSchema({"anyOf": [{"enum": [END, EVER, ALWAYS]}, _DATE]}),
 ]
 Level100 = Annotated[float, Field(ge=0, le=100)]
 Difficulty = Literal["easy", "middling", "hard"]
@@ -115,7 +121,25 @@ class QuestionEntry(Strict):
     """Something that readers want to know about a world. Every answer about the world or a variant of it gives its chance."""
 
     title: Text = Field(description="a short statement, such as `The Union ends`")
-    expression: Expression = Field(description="the condition under which the statement is true on the last day")
+    expression: Expression = Field(description="the condition under which the statement is true")
+    when: AskedOn | None = Field(
+        None,
+        alias="at",
+        description="when it must hold: `end` (the last day), `ever` (any day), `always` (every day) or a date. The default is "
+        "`end`, but `ever` for a condition that needs a war, a crisis or troops, unless the title speaks of the end",
+    )
+
+    def speaks_of_end(self, last: date) -> bool:
+        """Return whether the title says that it is about the day `last`, on which runs end."""
+        words = rf"\b((at|in|by) the end|last day|still|remains?|continues?|(drags|goes) on|ends|is over|in {last.year})\b"
+        return any(re.search(words, title, re.IGNORECASE) for title in self.title.values())
+
+    def time_note(self, last: date) -> str:
+        """Return what an answer adds to the title, to say when the statement is true."""
+        if self.when is None or (self.when == END and self.speaks_of_end(last)):
+            return ""
+        notes = {END: "on the last day", EVER: "at some time", ALWAYS: "throughout"}
+        return f" ({notes.get(str(self.when), f'on {self.when}')})"
 
 
 class WatchEntry(Strict):

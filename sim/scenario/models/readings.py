@@ -8,7 +8,7 @@ from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
 from sim.rules.vocab import readings
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.tables.script import ASKED
-from sim.scenario.models.objectives import END, MeasureEntry, ObjectiveEntry
+from sim.scenario.models.objectives import ALWAYS, END, EVER, MeasureEntry, ObjectiveEntry
 from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath
 
@@ -18,6 +18,8 @@ WORDS = {
     "lowest": readings.LOWEST,
     "highest": readings.HIGHEST,
     "first": readings.FIRST,
+    EVER: readings.ON_ANY_DAY,
+    ALWAYS: readings.ON_EVERY_DAY,
 }
 
 
@@ -77,7 +79,9 @@ def readings_of(scenario: Scenario) -> Iterator[Reading]:
             when = (readings.AT_DAY, measure.when.toordinal()) if isinstance(measure.when, date) else (readings.AT_END, NEVER)
             yield Reading(("measures", name, "if"), measure.given, (A_TRUTH,), *when)
     for name, question in scenario.questions.items():
-        yield Reading(("questions", name, "expression"), question.expression, (A_TRUTH,), readings.AT_END, NEVER)
+        at = question.when or END
+        when = (readings.AT_DAY, at.toordinal()) if isinstance(at, date) else (WORDS[at], NEVER)
+        yield Reading(("questions", name, "expression"), question.expression, (A_TRUTH,), *when)
 
 
 def first_ending(scenario: Scenario) -> int:

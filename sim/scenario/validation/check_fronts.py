@@ -7,7 +7,7 @@ from sim.rules.vocab.theatre import PLACES
 from sim.scenario.errors import did_you_mean, quote
 from sim.scenario.models.battlefields import IN_THE_CAPITAL, circles_in, positions_of
 from sim.scenario.models.crises import At, AxisEntry, CrisisEffect
-from sim.scenario.models.fronts import CAPITAL_ID, SAME_PLACE, SEA, Country, km_between
+from sim.scenario.models.fronts import CAPITAL_ID, SAME_PLACE, SEA, Country, capital_ids, km_between
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.geography_context import GeographyContext
 
@@ -64,7 +64,8 @@ def check_approaches(review: GeographyContext) -> None:
     """Report the parts of `approaches` that no front can use, and the axes that contradict the map."""
     states = review.scenario.states
     for name, state in states.items():
-        towns = {CAPITAL_ID: state.capital.at} | {id: town.at for id, town in (state.front_towns | state.towns).items()}
+        towns = dict.fromkeys((CAPITAL_ID, *capital_ids(name, state)), state.capital.at)
+        towns |= {id: town.at for id, town in (state.front_towns | state.towns).items()}
         for side, axes in state.approaches.items():
             path = ("states", name, "approaches", side)
             used = {town for axis in axes for town in axis.via}

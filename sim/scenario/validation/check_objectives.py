@@ -7,9 +7,11 @@ from sim.scenario.validation.context import ValidationContext
 
 
 def check_story(review: ValidationContext) -> None:
-    """Check that measures and objectives are evaluated within the span, and that a state with objectives is playable."""
+    """Check that readings are taken within the span, and that a state with objectives is playable."""
     for name, measure in review.scenario.measures.items():
         _check_day(review, ("measures", name, "at"), measure.when)
+    for name, question in review.scenario.questions.items():
+        _check_day(review, ("questions", name, "at"), question.when)
     for state, entry in review.scenario.states.items():
         for name, objective in entry.objectives.items():
             path: KeyPath = ("states", state, "goals", name)

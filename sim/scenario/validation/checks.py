@@ -16,6 +16,7 @@ from sim.scenario.validation.check_clauses import check_clauses, check_office_ri
 from sim.scenario.validation.check_events import check_chains, check_crises, check_dates, check_hazards, check_triggers
 from sim.scenario.validation.check_geography import check_geography
 from sim.scenario.validation.check_lands import check_bases, check_disputes, check_neighbours, check_series, check_units
+from sim.scenario.validation.check_meanings import check_births
 from sim.scenario.validation.check_objectives import check_story
 from sim.scenario.validation.check_organisations import (
     check_beginnings,
@@ -105,6 +106,7 @@ CHECKS: tuple[Callable[[ValidationContext], None], ...] = (
     check_crises,
     check_hazards,
     check_states,
+    check_births,
     check_history,
     check_story,
     check_calendar,

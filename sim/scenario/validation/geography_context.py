@@ -41,8 +41,8 @@ class GeographyContext(ValidationContext):
 
     def position_path(self, state: str, town: str) -> KeyPath:
         """Return the path of the position of a town in an axis."""
-        key = "towns" if town in self.scenario.states[state].towns else "front_towns"
-        return ("states", state, CAPITAL_ID, "at") if town == CAPITAL_ID else ("states", state, key, town, "at")
+        key = next((key for key in ("towns", "front_towns") if town in getattr(self.scenario.states[state], key)), None)
+        return ("states", state, CAPITAL_ID, "at") if key is None else ("states", state, key, town, "at")
 
     @cached_property
     def crises(self) -> list[tuple[KeyPath, CrisisEffect]]:

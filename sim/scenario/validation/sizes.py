@@ -14,8 +14,8 @@ from sim.scenario.bytecode.compile_script import Script
 from sim.scenario.models.battlefields import most_grounds
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.states import Split
-from sim.scenario.models.encoder import named_places
 from sim.scenario.models.goals import goal_slots
+from sim.scenario.models.places import named_places
 from sim.scenario.models.readings import readings_of
 from sim.scenario.models.schema import Scenario
 from sim.scenario.validation.risks import explained

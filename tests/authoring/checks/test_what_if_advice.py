@@ -82,17 +82,16 @@ def test_an_unknown_character_gets_its_line_and_the_four_words(word, meant):
         "shift: {character: BET, by: 1}", "set: {hardness: BET, to: 1}", "shift: {loyalty: BET, by: 1}",
         "leader: {state: BET, turn: 1}",
     )),
-    MINIMAL.replace("    democracy: 0.6\n", "    democracy: 0.6\n    government: {character: hawk}\n"),
-    MINIMAL.replace("    democracy: 0.6\n", "    democracy: 0.6\n    character: hawk\n"),
-], ids=range(8))  # fmt: skip
-def test_a_character_in_another_place_points_to_the_leader_effect(text):
+], ids=range(6))  # fmt: skip
+def test_a_character_in_another_place_points_to_the_effects(text):
     hint = only_fault(text).suggestion
-    assert WORDS in hint and "`leader: {state: BET, character: hawk}`" in hint
+    assert WORDS in hint and "`leader: {state: BET, name: NAME, character: hawk}`" in hint
+    assert ("`character: {state: BET, to: hawk}` for the ruler in office" in hint) == ("leader_exit" not in text)
 
 
-def test_a_character_as_an_effect_or_an_override_points_to_the_leader_effect():
-    assert WORDS in only_fault(with_effect("character: {state: BET}")).suggestion
-    assert WORDS in only_fault(MINIMAL, "states.BET.government.character=hawk").suggestion
+def test_a_character_beside_its_place_points_to_it():
+    hint = only_fault(MINIMAL.replace("    democracy: 0.6\n", "    democracy: 0.6\n    character: hawk\n")).suggestion
+    assert WORDS in hint and "`government: {character: hawk}`" in hint
     assert "inside the effect `leader`" in only_fault(with_effect("leader: {state: BET}, character: hawk")).message
 
 

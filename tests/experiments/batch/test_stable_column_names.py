@@ -1,7 +1,7 @@
 """Scripts of others read columns and words by name: what was once written is still written so.
 
 New names are added to `promised_names.json` with the release that brings them. None is ever taken out: a quantity that needs a
-better name gets a second column.
+better name gets a second column. Only a retired parameter loses its column among the draws.
 """
 
 import json
@@ -11,6 +11,7 @@ import pytest
 
 from sim.experiments.batch.data_dictionary import OF_A_STATE, TABLES
 from sim.rules.vocab import kinds, law
+from sim.scenario.migration.retired import RETIRED_PARAMETERS
 
 PROMISED = json.loads(Path(__file__).with_name("promised_names.json").read_text(encoding="utf-8"))
 VALUES = {
@@ -28,7 +29,7 @@ VALUES = {
 
 @pytest.mark.parametrize("table", PROMISED["columns"])
 def test_every_promised_column_is_there(table):
-    assert set(PROMISED["columns"][table]) <= set(TABLES[table])
+    assert set(PROMISED["columns"][table]) <= {*TABLES[table], *(RETIRED_PARAMETERS if table.startswith("draws") else ())}
 
 
 def test_every_promised_column_of_a_state_is_there():

@@ -11,7 +11,6 @@ from sim.experiments.description.rule_constants import TECHNICAL, rule_constants
 from sim.experiments.description.schedule import WHEN, order_of_the_day
 from sim.rules.compiler.sources import rule_sources
 from sim.rules.world.parameters import PARAMETERS
-from sim.rules.world.params.retired import RETIRED
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 
@@ -40,7 +39,7 @@ def test_all_seven_elements_stand_there_with_the_numbers_of_this_world():
     assert re.findall(r"^## (\d)\.", told(), re.M) == [*"1234567"]
     assert re.search(r"^\| vote_habit \| 0.77 \|", told(), re.M)
     listed = re.findall(r"(?m)^\| (\w+) \| [-\d]", told().partition("### B.")[2].partition("### C.")[0])
-    assert listed == [one.name for one in PARAMETERS if one.source != RETIRED]
+    assert listed == [one.name for one in PARAMETERS]
     assert "| rules.fights.losses | KILLED = 0.35 | Share of losses that are killed." in told()
 
 

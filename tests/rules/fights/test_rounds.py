@@ -9,7 +9,6 @@ from rules.fights.fronts import first_morning, road_war, roll_out, set_odds
 from rules.fights.generated_wars import live, opened, own_table, start_of, wars
 from rules.fights.rollouts import COLUMNS, foresee
 
-from sim.model import AllianceModel
 from sim.rules.compiler import call
 from sim.rules.engine.run import Run
 from sim.rules.fights.commands import send_reserves, take_lead
@@ -163,9 +162,3 @@ def test_a_forecast_knows_that_an_invader_has_stopped_with_a_limited_aim():
     lives = np.zeros((100, len(COLUMNS)))
     foresee(world, run.setting, 0, 1, 3650, 1.0, lives)
     assert words.TERRITORY_LOST not in lives[:, COLUMNS.index("outcome")]
-
-
-def test_the_retired_parameter_keeps_the_value_that_a_scenario_gives_it(tmp_path):
-    (file := tmp_path / "old.yaml").write_text("{format: 7, extends: tutorial, parameters: {will_halted: 0.012}}", "utf-8")
-    with pytest.warns(Warning, match="will_halted is retired"):
-        assert AllianceModel(str(file)).will_halted == 0.012

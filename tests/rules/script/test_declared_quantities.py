@@ -32,7 +32,7 @@ CHANGES = {
     "next": ("set: {next_election: CEL, to: 2008-05-01}", "next_election(CEL) == '2008-05-01'"),
 }
 """For each key, an effect and a condition that only it makes true."""
-WITH_OWN_EFFECTS = {"name", "flag", "appears", "leader"}
+WITH_OWN_EFFECTS = {"name", "flag", "appears", "leader", "character"}
 GEOGRAPHY = {"capital", "neighbours", "towns", "front_towns", "approaches", "territory"}
 NO_FACTS = {
     "government",

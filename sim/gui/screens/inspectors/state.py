@@ -127,7 +127,7 @@ def facts(ui: Ui, view: View, code: str, flow: Flow) -> None:
         share_row(flow, "state", column, snapshot.seat(column, code), history)
     if is_outside:
         return  # it makes no appeals and owes no dues
-    asked, helped = int(snapshot.seat("asked", code)), int(snapshot.seat("helped", code))
+    asked, helped = (int(snapshot.seat(one, code) + snapshot.seat(f"{one}_before", code)) for one in ("asked", "helped"))
     flow.fact(translate("appeals made, answered with more than words"), f"{asked}, {helped}")
     arrears = snapshot.seat("arrears", code)
     flow.fact(

@@ -673,7 +673,6 @@ MEMBERSHIP_WEIGHTS: tuple[Parameter, ...] = (
         "rate of boycotts per unit of pressure by the leading power",
         "record/decisions.yaml: six boycotts, 2009 to 2023",
     ),
-    assumed("boycott_days", 120.0, 10.0, 700.0, "days", "has no effect: `boycott_months` is the length of a boycott"),
 )
 
 INITIATIVE_WEIGHTS: tuple[Parameter, ...] = (
@@ -703,7 +702,6 @@ INITIATIVE_WEIGHTS: tuple[Parameter, ...] = (
     assumed("press_rate", 0.5, 0.0, 4.0, "per year", "rate at which the leading power pressures a member that drifts away"),
     assumed("press_grievance", 0.25, 0.0, 1.0, "index", "disappointment above which a member counts as drifting away"),
     assumed("press_strength", 0.4, 0.0, 1.0, "index", "strength of such pressure"),
-    assumed("press_days", 90.0, 7.0, 700.0, "days", "has no effect: pressure fades by its half-life"),
     assumed("pay_rate", 0.4, 0.0, 4.0, "per year", "rate at which the leading power rewards a loyal and dependent member"),
     assumed("pay_strength", 0.3, 0.0, 1.0, "index", "strength of such a reward"),
     assumed(
@@ -726,7 +724,6 @@ INITIATIVE_WEIGHTS: tuple[Parameter, ...] = (
     assumed("mediate_cost", 4.0, 0.0, 50.0, "points", "influence spent on mediation"),
     assumed("budget_rate", 0.5, 0.0, 4.0, "per year", "rate at which a threatened government spends funds on readiness"),
     assumed("budget_cost", 200.0, 1.0, 5000.0, "million USD", "treasury spent on readiness"),
-    assumed("own_stability_need", 0.5, 0.0, 1.0, "index", "has no effect: no rule has such a threshold"),
 )
 
 JUDGEMENT_PARAMETERS: tuple[Parameter, ...] = (

@@ -48,8 +48,8 @@ DEALINGS = Table(
     "A state's record of bargaining in this run.",
     (
         integer("made", "0..", "deals that it has made", "count"),
-        integer("kept", "0..", "promises that it has kept", "count"),
-        integer("broken", "0..", "promises that it has broken", "count"),
+        integer("kept", "0..", "promises that it has kept since the run or game began", "count"),
+        integer("broken", "0..", "promises that it has broken since then", "count"),
         real("paid", "million USD", "0..", "money that it has spent on deals"),
         real("received", "million USD", "0..", "money and goods that it has received in deals"),
         integer("tabled_on", "0..", "day on which it last tabled routine business; 0 before that", "day"),

@@ -40,18 +40,18 @@ SETBACKS = Table(
         flag("lost_land", "whether a war ended with the attacker holding more of its land than before"),
         real("soldiers_lost", "persons", "0..", "its soldiers killed, at home and abroad"),
         real("ground_lost", "share", "0..1", "the share of the contested ground that its latest fight has cost it"),
-        real("fight_soldiers_lost", "persons", "0..", "the state's soldiers killed in the game's main fight"),
+        real("fight_soldiers_lost", "persons", "0..", "the state's soldiers killed in the main fight"),
     ),
 )
 
 MAIN_FIGHT = Table(
     "main_fight",
     ("1",),
-    "What the fight that a game's bookmark names has cost its holder. Empty in any other game, and in a batch.",
+    "What the main fight has cost its holder: in a game the one that its bookmark names, else the first that the record lacks.",
     (
-        identity("number", "stable hash of the id of its event"),
+        identity("number", "stable hash of the id of its event, if a bookmark names it"),
         integer("crisis", "0..", "serial of its crisis; 0 until it begins"),
-        real("troops", "persons", "0..", "the fighters of both sides on the first day of the game's main fight"),
+        real("troops", "persons", "0..", "the fighters of both sides on the first day of the main fight"),
         real("army", "persons", "0..", "the holder's troops on that day, with those still to be brought up"),
         real("recalled", "persons", "0..", "the holder's troops that were sent home"),
         real("army_lost", "share", "0..1", "the share of the defender's army killed, wounded or sent home in the main fight"),
@@ -67,13 +67,15 @@ MAIN_FIGHT = Table(
 PLACES = Table(
     "places",
     ("named_places",),
-    "The states' towns and the places that scripted crises name, as the last fight over each left it.",
+    "The names of the states' towns and capitals and of the places in scripted crises, as the last fight left each place.",
     (
         identity("number", "stable hash of its id"),
         flag("is_town", "whether it is a state's town, which a theatre knows by its location"),
         real("longitude", "degrees", "-180..180", "the town's location"),
         real("latitude", "degrees", "-90..90", "the town's location"),
+        integer("same_as", "0..", "the first row that names the same place; only that row has the fields below"),
         flag("lost", "whether the challenger kept it"),
+        flag("fell_with_government", "whether its last fight brought the government down, whose successor then holds it"),
     ),
 )
 

@@ -41,6 +41,7 @@ GOVERNMENTS = Table(
         real("usual_stability", "index", UNIT, "the same for stability"),
         integer("lost_on", "0..", "day on which a government last lost office against its will; 0 for never", "day"),
         integer("lost_by", "0..4", "how it did (`history.LOSSES`)"),
+        integer("character_since", "0..", "day on which it was last given a character; 0 for never", "day"),
         integer("character", "0..4", "how its government is stated to differ from the recorded one (`history.CHARACTERS`)"),
         real("applied_turn", "index", "", "what characters have added to its affinity with the second patron"),
         integer("regime_left", "0..6", "the regime that the record had when it left its course; 0 before"),

@@ -158,7 +158,7 @@ ASKED = Table(
     ("W",),
     "The measures and objectives that the scenario evaluates in a run.",
     (
-        integer("way", "0..7", "when it is evaluated (`sim.rules.script.readings.WAYS`)"),
+        integer("way", "0..9", "when it is evaluated (`sim.rules.script.readings.WAYS`)"),
         integer("first", "0..", "first instruction of its expression; 0 for none"),
         day("day", "the date, where it has one"),
     ),

@@ -3,18 +3,16 @@
 from datetime import date
 from typing import Annotated, Literal
 
-from pydantic import Field, field_validator, model_validator
+from pydantic import Field, model_validator
 
 from sim.rules.script import opcodes
 from sim.rules.vocab import history, kinds
-from sim.scenario.errors import did_you_mean
-from sim.scenario.models.common import Identifier, Signed, Text, unknown_word
+from sim.scenario.models.common import Identifier, Signed, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import ShareAmount, SignedAmount, States, listed
 from sim.scenario.models.effects.wording import EffectDescription, Reader, amount_of, of_organisation, untold
 from sim.scenario.models.encoder import Instruction
-from sim.scenario.models.history_entries import Pair, Regime, Term, Year
-from sim.scenario.unmodelled import CHARACTER_WORDS
+from sim.scenario.models.history_entries import CharacterWord, Pair, Regime, Term, Year
 from sim.utils.language.messages import translatable
 
 BASES = ("", "open", "closed")
@@ -128,7 +126,7 @@ def describe_leader(reader: Reader, row: Instruction, more: Instruction) -> str:
 
 
 class Leader(EffectBody):
-    """A new leader comes to power."""
+    """A new leader comes to power. With only a `character`, and no sign of a succession, it means the effect `character`."""
 
     key = "leader"
     example = "leader: {state: KGZ, name: Roza Otunbayeva, stability: -0.1}"
@@ -141,22 +139,13 @@ class Leader(EffectBody):
         None, description="how the predecessor left; after `ousted` or `deposed` living history makes another fall likelier"
     )
     regime: Regime | None = Field(None, description="the new type of regime, if it changes")
-    character: Literal[history.CHARACTERS[1:]] | None = Field(  # type: ignore[valid-type]
+    character: CharacterWord | None = Field(
         None,
         description="how the new government differs from the recorded one; an heir keeps it, and a fall or lost election ends it",
     )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
     name: Text | None = Field(None, description="the leader's name, for the chronicle, the article and the screens")
     term: Term = Field(1, description="which term of the leader begins, for a democracy's term limit")
-
-    @field_validator("character", mode="before")
-    @classmethod
-    def _is_a_character(cls, word: object) -> object:
-        if isinstance(word, str) and word not in history.CHARACTERS[1:]:
-            meant = did_you_mean(word, history.CHARACTERS[1:])
-            hint = f"{meant} A character is {CHARACTER_WORDS}" if meant else f"write {CHARACTER_WORDS}, or leave the key out"
-            raise unknown_word("character", word, history.CHARACTERS[1:], hint)
-        return word
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row, and another for a later term or a character."""
@@ -167,6 +156,26 @@ class Leader(EffectBody):
         )
         if self.term > 1 or self.character is not None:
             encoder.add(opcodes.MORE, self.term, history.CHARACTERS.index(self.character or "none"))
+
+
+class Character(EffectBody):
+    """The leader in office stays, and governs with another character from that day."""
+
+    key = "character"
+    example = "character: {state: KGZ, to: hawk}"
+    op = opcodes.CHARACTER
+    brings = (kinds.E_LEADER_TURNED,)
+    state: Identifier
+    to: CharacterWord = Field(description="the character; an heir keeps it, and a fall or lost election ends it")
+
+    def encode(self, encoder: Encoder) -> None:
+        """Emit one row."""
+        encoder.add(self.op, encoder.state(self.state, "state"), history.CHARACTERS.index(self.to))
+
+    @staticmethod
+    def describe(reader: Reader, row: Instruction, more: Instruction) -> str:
+        """Describe the change to a player."""
+        return reader.say("the leader of {} governs as {}").format(reader.state(row.a, "your country"), reader.say(RULERS[row.b]))
 
 
 def describe_settle(reader: Reader, row: Instruction, more: Instruction) -> str:
