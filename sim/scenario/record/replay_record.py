@@ -15,6 +15,7 @@ from typing import Any, NamedTuple, Protocol, TypeVar
 import numpy as np
 
 from sim.rules.compiler import call
+from sim.rules.engine.counts import begin_counts
 from sim.rules.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_ANSWERED, begin_if_new, simulate_until
 from sim.rules.engine.run import Ruling, drain
 from sim.rules.orders.dispatch import order
@@ -370,6 +371,7 @@ def replay_until(
     report([*unknown_state_diagnostics(occasions, start.scenario, is_scored=False)])
     past = HistoryReplay(start, occasions, diverges)
     past.live_to(day.toordinal())
+    begin_counts(past.space.world, start.setting)
     digest = hashlib.sha256(f"{start.digest} {past.space.digest()}".encode()).hexdigest()
     return replace(start, space=past.space, digest=digest), past  # type: ignore[type-var]
 
