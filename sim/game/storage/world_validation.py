@@ -38,6 +38,7 @@ REFERENCES = {
     "grounds": "crises.ground",
     "theatres": "crises.theatre",
     "actors": "theatre_sides.actor",
+    "places": "places.same_as",
     "pieces": "theatre_places.piece bases.piece",
     "theatre_places": """theatre_sides.target theatre_sides.shown theatre_sides.gap theatre_places.behind formations.place
         formations.stood theatres.objective theatres.rally""",
