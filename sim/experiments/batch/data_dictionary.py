@@ -7,7 +7,6 @@ from typing import NamedTuple
 from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
 from sim.experiments.batch.statistics import STATISTICS
 from sim.rules.vocab.history import ATTACK_MOTIVES
-from sim.rules.world.params.retired import ONCE_SAMPLED
 from sim.rules.world.tables.log import YEARS
 from sim.rules.world.uncertainty import drawn_parameters
 
@@ -171,7 +170,7 @@ TABLES: Mapping[str, Mapping[str, Column]] = {
     "draws": {
         "first_seed": Column("", "seed of the first run with this parameter sample"),
         "last_seed": Column("", "seed of the last run with this parameter sample"),
-        **{parameter.name: Column(parameter.unit, parameter.meaning) for parameter in (*drawn_parameters(), *ONCE_SAMPLED)},
+        **{parameter.name: Column(parameter.unit, parameter.meaning) for parameter in drawn_parameters()},
     },
 }
 """The columns that do not depend on the scenario, by table."""

@@ -31,7 +31,6 @@ from sim.experiments.batch.worker import LocalWorker, RunResults, load_rules
 from sim.experiments.batch.yearly_totals import Tally
 from sim.rules.engine.compiling import compile_rules, is_compiled
 from sim.rules.vocab import kinds, law
-from sim.rules.world.params.retired import ONCE_SAMPLED
 from sim.rules.world.uncertainty import PARAMETERS, RUNS_A_DRAW, draw_of, drawn_parameters, with_sampled_parameters
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import ITS_OWN_RULES
@@ -287,6 +286,6 @@ def draws_table(start: Start, request: Request) -> pl.DataFrame:
     for draw in range(draw_of(first), draw_of(last) + 1):
         seeds = max(first, draw * RUNS_A_DRAW), min(last, (draw + 1) * RUNS_A_DRAW - 1)
         values = with_sampled_parameters(start.setting, seeds[0]).parameters
-        drawn = {parameter.name: float(values[parameter.name][0]) for parameter in (*drawn_parameters(), *ONCE_SAMPLED)}
+        drawn = {parameter.name: float(values[parameter.name][0]) for parameter in drawn_parameters()}
         rows.append({"first_seed": seeds[0], "last_seed": seeds[1], **drawn})
     return pl.DataFrame(rows, schema_overrides={"first_seed": pl.UInt64, "last_seed": pl.UInt64})
