@@ -17,7 +17,7 @@ briefing: >-
   decisions.
 
 questions:
-  war: {title: "Russia and Ukraine are at war in 2035", expression: "at_war(RUS, UKR)"}
+  war: {title: "Russia and Ukraine are at war in 2035", expression: "at_war(RUS, UKR)", at: end}
   alliance: {title: "Five allies stay active", expression: "count(members(CSTO), status(it, CSTO) == 'member') >= 5"}
 
 measures:
