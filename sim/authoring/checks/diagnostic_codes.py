@@ -353,6 +353,9 @@ ENTRIES: tuple[CodeInfo, ...] = (
         "end one membership or relax `other_alliances`",
     ),
     CodeInfo("unit-of-outsider", "meaning", "a unit belongs to a non-member", "make the state a member, or give the unit a date"),
+    CodeInfo("impossible-birth", "meaning", "a ruler takes office before birth, or aged over 120", "write the year of birth"),
+    CodeInfo("unclear-question-time", "meaning", "a question about a war, a crisis or troops does not say when", "add `at`"),
+    CodeInfo("no-main-fight", "meaning", "a question reads the main fight, and the scenario adds none", "ask about `outcome`"),
     CodeInfo("capacity", "meaning", "pools are too small", "increase the numbers under `capacity`"),
     CodeInfo(
         "not-playable",
