@@ -44,6 +44,8 @@ class NowRow:
     close_due: int
     chronicle_seen: int
     reading_due: int
+    daily_readings: int
+    counted_from: int
     script_due: int
     theatre_due: int
     chronicle_written: int
@@ -140,6 +142,8 @@ class SeatRow:
     case_by_case: int
     asked: int
     helped: int
+    asked_before: int
+    helped_before: int
     boycott: float
     boycott_until: int
     moved_on: int
@@ -1009,6 +1013,7 @@ class GovernmentRow:
     usual_stability: float
     lost_on: int
     lost_by: int
+    character_since: int
     character: int
     applied_turn: float
     regime_left: int
@@ -1176,7 +1181,9 @@ class PlaceRow:
     is_town: int
     longitude: float
     latitude: float
+    same_as: int
     lost: int
+    fell_with_government: int
 
 
 class ResourceRow:
@@ -1952,7 +1959,6 @@ class ParameterRow:
     invite_need: float
     move_pause_days: float
     boycott_rate: float
-    boycott_days: float
     lobby_cost: float
     lobby_reserve: float
     lobby_will: float
@@ -1965,7 +1971,6 @@ class ParameterRow:
     press_rate: float
     press_grievance: float
     press_strength: float
-    press_days: float
     pay_rate: float
     pay_strength: float
     pay_cost: float
@@ -1973,7 +1978,6 @@ class ParameterRow:
     mediate_cost: float
     budget_rate: float
     budget_cost: float
-    own_stability_need: float
     script_decided_habit: float
     script_decided_boldness: float
     script_decided_deterrence: float
@@ -2314,20 +2318,6 @@ class ParameterRow:
     war_word: float
     vote_weariness: float
     reinforcement: float
-    deterrence_charter_cases: float
-    deterrence_plain_reading: float
-    fidelity_half_life: float
-    army_beaten: float
-    attack_skill: float
-    will_halted: float
-    contribute_solidarity: float
-    contribute_dependence: float
-    contribute_overstretch: float
-    contribute_distance: float
-    contribute_opinion: float
-    contribute_grievance: float
-    sought_noise: float
-    sought_step: float
 
 
 class TraitRow:
