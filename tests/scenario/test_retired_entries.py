@@ -7,7 +7,6 @@ import pytest
 from sim.model import AllianceModel
 from sim.scenario.build import build
 from sim.scenario.load import ExaminedScenario, examine
-from sim.utils.input_warnings import InputWarning
 
 PARENT = """\
 format: 3
@@ -61,7 +60,6 @@ def test_a_name_that_never_existed_is_still_an_error(tmp_path: Path) -> None:
     assert child(tmp_path, "remove: [events.drought]").loaded is None
 
 
-def test_a_model_accepts_a_retired_parameter_with_a_warning():
-    with pytest.warns(InputWarning, match="fidelity_half_life is retired"):
-        model = AllianceModel("tutorial", rng=1, fidelity_half_life=5)
-    assert model.fidelity_half_life == 5
+def test_a_model_refuses_a_retired_parameter():
+    with pytest.raises(TypeError, match="fidelity_half_life"):
+        AllianceModel("tutorial", rng=1, fidelity_half_life=5)
