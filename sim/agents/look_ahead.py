@@ -6,6 +6,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.rules.engine.look_ahead import look_ahead
+from sim.rules.engine.pool_growth import larger_layout, resized
 from sim.rules.engine.run import Run
 from sim.rules.vocab import deals, kinds, questions
 from sim.rules.world.buffer import StateBuffer
@@ -74,6 +75,10 @@ class LookAhead:
         day = self._days.item(0)
         if not self._count and (day == today or (day < end and not self._watched)):
             self._count = look_ahead(self._space.world, self._run.setting, end, self._watched, 0)
+            if (drawn := larger_layout(self._space)) is not None:  # before any agent is asked about a day that went wrong
+                self._run.move_to(resized(self._run.space, drawn))
+                self._orders = -1
+                return self.next_stop(end, orders)
             day = self._days.item(0)
         return (day - 1, True) if self._count and day <= end else (min(day, end), False)
 
@@ -103,6 +108,9 @@ class LookAhead:
         return self._read(int(self._space.world.inquiry["count"][0]))
 
     def _renew(self) -> None:
+        if self._space.drawn is not self._run.space.drawn:
+            self._space = self._run.space.fork()
+            self._days = self._space.world.now["day"]
         np.copyto(self._space.buffer, self._run.space.buffer)
         self._space.world.consulted["kinds"] = self._consulted
         self._count = 0

@@ -52,7 +52,8 @@ from sim.agents.starts import last_day_of, opened, seed_of, start_of, with_param
 from sim.agents.state_classes import StateClasses, classes_by_index, construct_states
 from sim.agents.states import Organisation, State
 from sim.narration.motions import motion_descriptions
-from sim.rules.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_DRAINED, simulate_until
+from sim.rules.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_DRAINED
+from sim.rules.engine.pool_growth import resized
 from sim.rules.engine.run import Drained, Run
 from sim.rules.orders.dispatch import OpenDecision, decision_from_row
 from sim.rules.orders.edits import Refusal
@@ -169,9 +170,15 @@ class AllianceModel(WorldAccess, ParameterAttributes):
 
     def _sit_down(self) -> None:
         """Bind the state view and the order log to the current run."""
+        self._run.on_move = self._follow_run
+        self._follow_run()
+        self._consultation = None  # while the agents are being created
+
+    def _follow_run(self) -> None:
         self.space = self._run.space.read_only()
         self._desk = Desk(self._run.space, self._run.setting, self.names, self.orders)
-        self._consultation = None  # while the agents are being created
+        self._orders_kept = -1
+        """The number of orders and edits before the run's checkpoint."""
 
     @property
     def policies(self) -> dict[str, Policy]:
@@ -335,7 +342,12 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         return max(self.day + 1, min(end, self.day + next_scheduled(self) - self.tick)) if moves_clock else end
 
     def _simulate(self, day: int, stop_for_answers: int) -> None:
-        while simulate_until(self._run.space.world, self._run.setting, day, stop_for_answers) == TO_BE_DRAINED:
+        while True:
+            if self._orders_kept != len(self.orders.entries):
+                self._orders_kept = len(self.orders.entries)
+                self._run.checkpoint()
+            if self._run.simulate(day, stop_for_answers) != TO_BE_DRAINED:
+                return
             self._take()
 
     def _consult(self) -> None:
@@ -412,14 +424,16 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         for part in ("_run", "space", "_desk", "_consultation"):
             del kept[part]
         kept["_kept"] = self.space.content(), list(self._consultation.news if self._consultation else ())
-        return kept
+        return kept | {"_layout": self.space.drawn}
 
     def __setstate__(self, kept: dict[str, Any]) -> None:
         """Restore the world state from its bytes and rebuild the views."""
         content, news = kept.pop("_kept")
+        drawn = kept.pop("_layout", kept["start"].space.drawn)
         restore = getattr(super(), "__setstate__", self.__dict__.update)
         restore(kept)
         self._run = Run(self.start, self.seed_used)
+        self._run.move_to(resized(self._run.space, drawn))
         self._run.space.take(content)
         self._sit_down()
         self._consultation = Consultation(self, self._run, self.orders, self._state_at)

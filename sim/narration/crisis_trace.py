@@ -76,9 +76,10 @@ class CrisisTrace:
         self._run, self._names = run, names
         self._expected: dict[int, float] = {}
         self._due: dict[int, Reaction] = {}
-        world, events = run.space.world, []
-        claims, motions, reacts_on = world.proposals["claim"], world.proposals["serial"], world.theatres["reacts_on"]
+        events = []
         while (today := run.day) <= run.last_day:
+            world = run.space.world
+            claims, motions, reacts_on = world.proposals["claim"], world.proposals["serial"], world.theatres["reacts_on"]
             for slot in (claims * motions).nonzero()[0]:
                 if (claim := read_claim(world, run.setting, world.proposals[slot])) is not None:
                     self.claims[int(motions[slot])] = claim
@@ -94,7 +95,7 @@ class CrisisTrace:
             self._due.clear()
             if run.day == today:  # a fault, or an ending of the scenario
                 break
-        self.events = np.frombuffer(b"".join(events), world.chronicle.dtype)
+        self.events = np.frombuffer(b"".join(events), run.space.world.chronicle.dtype)
 
     def _note_attacker(self, slot: int) -> None:
         world = self._run.space.world

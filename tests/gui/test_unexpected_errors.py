@@ -69,7 +69,8 @@ def shown_text(stage: Stage) -> str:
     return "".join(stage.ui.texts()).replace(" ", "")
 
 
-def test_a_failed_simulation_shows_its_cause_instead_of_an_ending_and_can_be_rewound(tmp_path):
+def test_a_failed_simulation_shows_its_cause_instead_of_an_ending_and_can_be_rewound(tmp_path, monkeypatch):
+    monkeypatch.setattr("sim.game.core.setup.TRIAL_SEEDS", ())  # as when a player's moves cause the overflow
     game = Table.start(str(TESTS / "end_to_end" / "promises" / "overflowing.yaml"), "VAL", "first-quarter").game
     game.pass_time(game.last_day + 1, answers=False)
     stage, _ = seated(game)

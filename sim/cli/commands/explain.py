@@ -76,6 +76,7 @@ def command(
             raise typer.BadParameter(str(error)) from None
     from sim.authoring.checks.exits import FinishedRun
     from sim.authoring.checks.invitations import invitation_answers
+    from sim.experiments.batch.failed_runs import require_sound
     from sim.narration.course_notes import course_notes, notes_about
     from sim.narration.crisis_story import summarise_crises
     from sim.narration.crisis_trace import CrisisTrace, days_of_crises
@@ -87,6 +88,7 @@ def command(
     # The user's agents may not repeat their choices, so their only run is traced whole.
     trace = None if decision is None or start.agents is None else CrisisTrace(run, start.names)
     told, rulings = run.finish() if trace is None else (trace.events, trace.rulings)
+    require_sound(run.space)
     put = rulings_on(start, decision, told, rulings) if decision in start.scenario.events else []
     moved = {int(ruling.ruling.serial) for ruling in put}
     chosen = [

@@ -24,13 +24,13 @@ class Column(NamedTuple):
 
 RUN = {
     "seed": Column("", "the run's random seed; it identifies the run in every table and pairs it across scenarios"),
-    "faulted": Column("", "the run ended with an error: its statistics are null and it is excluded from all means"),
+    "faulted": Column("", "before 0.8.0: the run ended with an error and is in no mean. Such a run now ends its batch"),
 }
 RUNS = RUN | {
     "fault": Column("", "the error that ended the run early"),
     "fault_day": Column("date", "date of that error"),
     "last_day": Column("date", "the last day that was simulated"),
-    "lost_deployments": Column("count", "deployments omitted because the run's list was full"),
+    "lost_deployments": Column("count", "before 0.8.0: deployments omitted because the run's list was full"),
     "lost_deals": Column("count", "offers and deals omitted because the run's list was full"),
 }
 CRISES = RUN | {

@@ -1,7 +1,7 @@
 """A local worker: one thread's private world state and result buffers.
 
 Each run starts by copying the initial state into the worker's buffer, so no run can affect the next. Threads share only read-only
-data.
+data. A run that lacks rows, in a pool or in the result buffers, is repeated with more.
 """
 
 from collections.abc import Callable
@@ -10,8 +10,11 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.experiments.batch.agent_runs import CollectedRun, check_reproducible
+from sim.experiments.batch.failed_runs import require_sound
 from sim.rules.engine.batch_loop import simulate_runs
 from sim.rules.engine.harvest import PER_CRISIS, PER_RULING, Harvest, crises_through, harvest, with_room
+from sim.rules.engine.pool_growth import with_enough_rows
+from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.uncertainty import PARAMETERS, draw_of, with_sampled_parameters
 from sim.scenario.build import Start
 from sim.scenario.portable_start import Opening
@@ -23,6 +26,8 @@ FIRST_GUESS = 32
 """The initial capacity for rulings, and for crises, per run."""
 SPARE = 64
 """Extra capacity for rulings, and for crises, beyond the expected number."""
+PER_DEPLOYMENT, PER_DEAL = ("deployments", "senders"), ("deals", "promises")
+"""The result arrays in which every run has its own rows."""
 
 
 class RunResults(NamedTuple):
@@ -57,11 +62,11 @@ class LocalWorker:
     def __init__(self, start: Start | Opening) -> None:
         """Copy the initial state shared by all runs."""
         self._initial, self._is_checked = start, False
-        self._start = start.space.buffer
         self._space = start.space.fork()
         self._given = start.setting
         self._is_drawn = bool(int(start.space.world.now["uncertain"][0]) & PARAMETERS)
         self._setting = with_sampled_parameters(start.setting, 0) if self._is_drawn else start.setting
+        self._draw: int | None = None
         self._rulings_a_run = self._crises_a_run = float(FIRST_GUESS)
 
     def most_runs(self) -> int:
@@ -72,64 +77,68 @@ class LocalWorker:
     def live(self, seeds: np.ndarray, go_on: Callable[[int], bool] = lambda _finished: True) -> RunResults:
         """Simulate one run per seed (`uint64`).
 
-        `go_on` is called after each run, sometimes twice, with the number of runs finished. When it returns False, the runs
-        finished so far are returned: the first ones of `seeds`.
+        `go_on` is called after each run with the number of runs finished. When it returns False, the runs finished so far are
+        returned: the first ones of `seeds`.
 
         Raises:
             AgentError: An agent failed. Its `finished` holds the results of the earlier seeds, if there are any.
+            BatchError: A run failed.
         """
         room = (int(len(seeds) * usual * 1.25) + SPARE for usual in (self._rulings_a_run, self._crises_a_run))
-        found = harvest(self._space.world, max(1, len(seeds)), *room)
-        readings = self._room_for_readings(len(seeds))
-        if self._initial.agents is not None:
-            return self._live_with_agents(seeds, go_on, found, readings)
+        self._found = harvest(self._space.world, max(1, len(seeds)), *room)
+        readings, focus = self._room_for_readings(len(seeds)), int(self._space.world.now["focus"][0])
+        simulate = self._compiled if self._initial.agents is None else self._with_agents
         done = filled = 0
-        wanted = True
-
-        def asked(finished: int) -> bool:
-            nonlocal wanted
-            wanted = go_on(finished)
-            return wanted
-
-        while done < len(seeds) and wanted:
-            end = self._same_weights(seeds, done)
-            done, filled = simulate_runs(
-                self._space, self._start, self._setting, seeds[:end], done, filled, found, readings, asked
-            )
-            if done < end and wanted:
-                found = _enlarged(found, done)
-        if done > 0:
-            self._rulings_a_run = max(1.0, filled / done)
-            self._crises_a_run = max(1.0, crises_through(found, done) / done)
-        return _lived(found, done, filled, readings, int(self._space.world.now["focus"][0]))
-
-    def _live_with_agents(
-        self, seeds: np.ndarray, go_on: Callable[[int], bool], found: Harvest, readings: np.ndarray
-    ) -> RunResults:
-        agents, focus, done, filled = self._initial.agents, int(self._space.world.now["focus"][0]), 0, 0
-        assert agents is not None
+        self._draw = None  # a sweep changes the parameters between calls
         try:
-            for seed in seeds.tolist():
-                run = CollectedRun(self._initial, seed, found, done, filled)
-                run.complete(readings[done])
-                if agents.is_reproducible and not self._is_checked:
-                    check_reproducible(self._initial, seed, run.space.digest(), agents.label)
-                    self._is_checked = True
-                found, done, filled = run.into, done + 1, run.filled
+            while done < len(seeds):
+                space, rows = simulate(seeds, done, filled, readings)
+                if (wider := _widened(self._found, done)) is not None:
+                    self._found = wider
+                    _forget(wider, done)
+                    continue
+                require_sound(space)
+                done, filled = done + 1, rows
                 if not go_on(done):
                     break
         except AgentError as error:
-            error.finished = _lived(found, done, filled, readings, focus) if done else None
+            error.finished = _lived(self._found, done, filled, readings, focus) if done else None
             raise
-        return _lived(found, done, filled, readings, focus)
+        if done > 0:
+            self._rulings_a_run = max(1.0, filled / done)
+            self._crises_a_run = max(1.0, crises_through(self._found, done) / done)
+        return _lived(self._found, done, filled, readings, focus)
 
-    def _same_weights(self, seeds: np.ndarray, first: int) -> int:
-        """Sample the parameters for `seeds[first]` if required, and return the end index of the runs that share them."""
-        if not self._is_drawn:
-            return len(seeds)
-        draw = draw_of(int(seeds[first]))
-        self._setting = with_sampled_parameters(self._given, int(seeds[first]), self._setting)
-        return next((place for place in range(first, len(seeds)) if draw_of(int(seeds[place])) != draw), len(seeds))
+    def _compiled(self, seeds: np.ndarray, number: int, filled: int, readings: np.ndarray) -> tuple[StateBuffer, int]:
+        """Simulate the run `number`. Return its last state, and the number of ruling rows that are then filled."""
+        if self._is_drawn and self._draw != draw_of(seed := int(seeds[number])):
+            self._draw, self._setting = draw_of(seed), with_sampled_parameters(self._given, seed, self._setting)
+
+        def attempt(space: StateBuffer) -> int:
+            first = self._initial.space.buffer
+            if space is not self._space:
+                first = space.buffer.copy()
+                _forget(self._found, number)
+            while True:
+                done, rows = simulate_runs(
+                    space, first, self._setting, seeds[: number + 1], number, filled, self._found, readings
+                )
+                if done > number:
+                    return rows
+                self._found = _enlarged(self._found, number)
+
+        return with_enough_rows(self._initial.space, self._space, attempt)
+
+    def _with_agents(self, seeds: np.ndarray, number: int, filled: int, readings: np.ndarray) -> tuple[StateBuffer, int]:
+        """Do as `_compiled`, with the user's agents."""
+        agents, run = self._initial.agents, CollectedRun(self._initial, int(seeds[number]), self._found, number, filled)
+        assert agents is not None
+        run.complete(readings[number])
+        if agents.is_reproducible and not self._is_checked:
+            check_reproducible(self._initial, run.seed, run.space.digest(), agents.label)
+            self._is_checked = True
+        self._found = run.into
+        return run.space, run.filled
 
     def _room_for_readings(self, runs: int) -> np.ndarray:
         """Allocate the readings array with one row per run, and at least one."""
@@ -142,6 +151,24 @@ def _enlarged(found: Harvest, number: int) -> Harvest:
     if needed > len(found.crises):
         return with_room(found, PER_CRISIS, needed)
     return with_room(found, PER_RULING, len(found.rulings) + 1)
+
+
+def _widened(found: Harvest, number: int) -> Harvest | None:
+    """Return the result buffers with twice the rows for each run's forces or deals, or None if the run `number` had enough."""
+    lacks_deals = found.runs["offers"].item(number) > found.deals.shape[1]
+    if not (lacks_deals or found.runs["lost_deployments"].item(number)):
+        return None
+    names = PER_DEAL if lacks_deals else PER_DEPLOYMENT
+    arrays = zip(found._fields, found, strict=True)
+    return Harvest(*(np.concatenate([rows, np.zeros_like(rows)], axis=1) if name in names else rows for name, rows in arrays))
+
+
+def _forget(found: Harvest, number: int) -> None:
+    """Clear the rows that an attempt at the run `number` has left, since the next attempt may write fewer."""
+    for name in (*PER_DEPLOYMENT, *PER_DEAL):
+        getattr(found, name)[number] = 0
+    for name in PER_CRISIS:
+        getattr(found, name)[crises_through(found, number) :] = 0
 
 
 def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: int) -> RunResults:

@@ -10,6 +10,7 @@ import numpy as np
 
 from sim.agents.news import news_of
 from sim.experiments.batch.agent_records import Record
+from sim.experiments.batch.failed_runs import require_sound
 from sim.experiments.batch.remote import Workers, call_remotely, identity, require_same_version
 from sim.experiments.hindcast.conditional_forecasts import HORIZON, Forecast, ForecastAccumulator, Progress, forecast_origins
 from sim.experiments.hindcast.questions import Question
@@ -117,6 +118,7 @@ def _forecast(task: bytes, asked_by: Mapping[str, str]) -> AgentForecast:
                 counts.hear(part.events, part.rulings)
         except AgentError as error:
             raise AgentError(f"in the forecast of {eve.question.id}: {error}") from error.__cause__
+        require_sound(run.space)
         counts.close_answer(run.space)
         counts.close_run(RUNNING)
     forecast = counts.forecast()

@@ -7,13 +7,16 @@ outcome or response leaks into a forecast.
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 
 import numpy as np
 
+from sim.experiments.batch.failed_runs import require_sound
 from sim.experiments.hindcast.conflict_outcomes import end_in, fight_on
 from sim.experiments.hindcast.questions import Question
 from sim.rules.engine.crisis_rollouts import ASKED, count_futures, draw_hidden
 from sim.rules.engine.day import OF_NOBODY, TO_BE_DRAINED, begin_if_new, simulate_until
+from sim.rules.engine.pool_growth import with_enough_rows
 from sim.rules.engine.run import Ruling, drain
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
@@ -108,10 +111,9 @@ def forecast_origins(start: Start, occasions: Sequence[Occasion], questions: Seq
 
 def origin_without_record(start: Start, question: Question) -> ForecastOrigin:
     """Return the forecast origin of a question in a scenario without a record, by simulating from its first day."""
-    space, setting = start.world(PAST), as_documented(start.setting, [])
-    begin_if_new(space.world, setting)
-    simulate_until(space.world, setting, question.day + 1, OF_NOBODY)
-    drain(space)
+    first, setting = start.world(PAST), as_documented(start.setting, [])
+    begin_if_new(first.world, setting)
+    ((space, _),) = futures(first, setting, question.day + 1, [PAST])
     return _eve(space, question, start.names.states)
 
 
@@ -174,15 +176,21 @@ def futures(
     The yielded state buffer is overwritten by the next run. `crisis` is the serial number of a crisis that has just begun; its
     hidden values are sampled again for each run.
     """
-    space = origin.fork()
-    for seed in seeds:
-        np.copyto(space.buffer, origin.buffer)
+
+    def future(seed: int, space: StateBuffer) -> list[Part]:
         space.world.now["seed"] = np.uint64(seed)
         draw_hidden(space.world, setting, crisis)
         parts, why = list[Part](), TO_BE_DRAINED
         while why == TO_BE_DRAINED:
             why = int(simulate_until(space.world, setting, end, OF_NOBODY))
             parts.append(drain(space))
+        return parts
+
+    own = origin.fork()
+    for seed in seeds:
+        np.copyto(own.buffer, origin.buffer)
+        space, parts = with_enough_rows(origin, own, partial(future, seed))
+        require_sound(space)
         yield space, parts
 
 
@@ -193,11 +201,18 @@ def count_outcomes(
 
     About ten times faster than `forecast`. For repeated calls, pass a fork of the origin's state as `space` to reuse it.
     """
-    space, counts = space or eve.space.fork(), np.zeros(ASKED + 1, np.int64)
-    count_futures(
-        space.world, setting, space.buffer.view(np.int64), eve.space.buffer.view(np.int64), eve.question.day + 1 + horizon,
-        seeds.start, len(seeds), eve.crisis, eve.about, counts,
-    )  # fmt: skip
+    own, counts = space or eve.space.fork(), np.zeros(ASKED + 1, np.int64)
+
+    def count(seed: int, space: StateBuffer) -> np.ndarray:
+        here, found = space.buffer.view(np.int64), np.zeros_like(counts)
+        origin = eve.space.buffer.view(np.int64) if space is own else here
+        count_futures(space.world, setting, here, origin, eve.question.day + 1 + horizon, seed, 1, eve.crisis, eve.about, found)
+        return found
+
+    for seed in seeds:
+        lived, found = with_enough_rows(eve.space, own, partial(count, seed))
+        require_sound(lived)
+        counts += found
     answers, before = np.zeros(len(ANSWERS)), answer_now(eve.space, eve.about)
     for instrument, runs in enumerate(counts[:ASKED]):
         answer = ANSWER_AT[instrument]

@@ -5,10 +5,12 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
+from sim.experiments.batch.failed_runs import require_sound
 from sim.experiments.hindcast.baselines import Sample, fit_baselines
 from sim.experiments.hindcast.questions import Question
 from sim.experiments.hindcast.scores import Baseline, ScoredQuestion, score_question
 from sim.rules.engine.day import OF_NOBODY, TO_BE_DRAINED, simulate_until
+from sim.rules.engine.pool_growth import with_enough_rows
 from sim.rules.engine.run import drain
 from sim.rules.vocab import kinds
 from sim.rules.vocab.theatre import GOVERNMENT_FALLEN, OUTCOMES, RUNNING, TERRITORY_LOST
@@ -51,6 +53,12 @@ def end_in(events: np.ndarray, crisis: int) -> int:
 
 def fight_on(space: StateBuffer, setting: Setting, crisis: int) -> int:
     """Simulate until a crisis ends, for at most `LONGEST` years. Return its outcome, or `RUNNING` if it does not end."""
+    space, outcome = with_enough_rows(space.fork(), space, lambda own: _outcome(own, setting, crisis))
+    require_sound(space)
+    return outcome
+
+
+def _outcome(space: StateBuffer, setting: Setting, crisis: int) -> int:
     first = int(space.world.now["day"][0])
     for end in range(first + YEAR, first + LONGEST * YEAR + 1, YEAR):
         why = TO_BE_DRAINED

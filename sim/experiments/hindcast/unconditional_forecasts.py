@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
+from sim.experiments.batch.failed_runs import require_sound
 from sim.experiments.hindcast.conditional_forecasts import ForecastOrigin, Progress, answer_now
 from sim.rules.engine.run import Run
 from sim.rules.vocab import kinds
@@ -53,6 +54,7 @@ def _lived(start: Start, found: Sequence[ForecastOrigin], seed: int) -> _Lived:
     run, asked = Run(start, seed), set()
     for part in run.live():
         asked.update(part.events["subject"][part.events["kind"] == kinds.E_APPEAL].tolist())
+    require_sound(run.space)
     world = run.space.world
     fired = np.array([world.events["fired"][eve.question.event] > 0 for eve in found], float)
     answers = np.eye(len(ANSWERS))[[answer_now(run.space, eve.about) for eve in found]] * fired[:, None]

@@ -3,9 +3,9 @@
 from datetime import date
 from typing import NamedTuple
 
+from sim.rules.engine.pool_growth import POOLS
 from sim.rules.vocab import kinds
 from sim.rules.world.layout import World
-from sim.scenario.run_faults import CAPACITY_KEYS
 from sim.utils.language.messages import Message
 
 CAPACITIES = {
@@ -79,7 +79,7 @@ def failure_of(world: World) -> Failure | None:
         return None
     day = date.fromordinal(world.now["fault_day"].item(0))
     if fault in CAPACITIES:
-        key, cause = CAPACITY_KEYS[fault], CAPACITIES[fault]
+        key, cause = POOLS[fault].name, CAPACITIES[fault]
         setting, size = f"capacity.{key}", len(getattr(world, key))
         return Failure(day, cause, Message("Raise {} in the scenario above {}, and start a new game.", setting, size))
     unknown = Message("Internal error: {}.", kinds.FAULTS[fault]), Message("Please report this bug, with a save of the game.")

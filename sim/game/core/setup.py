@@ -14,6 +14,9 @@ from sim.game.core.goals import GoalBook
 from sim.game.core.players import PERSON, Seats
 from sim.rules.calendars.schedule import take_due_steps
 from sim.rules.engine.day import OF_NOBODY, simulate_until
+from sim.rules.engine.pool_growth import POOLS, layout_with, resized
+from sim.rules.engine.replay import advance_to
+from sim.rules.engine.run import Run
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
 from sim.scenario.build import Start
@@ -29,6 +32,7 @@ from sim.scenario.watched_files import WatchedFiles
 
 OWN_FILES = {"include", "extends", "remove", "replace"}
 """Scenario keys that refer to other files, which a merged scenario does not need."""
+TRIAL_SEEDS = range(4)
 
 
 @dataclass(frozen=True)
@@ -55,8 +59,21 @@ def start_of(scenario: str, overrides: tuple[str, ...], crises: str, uncertain: 
     cached = _cache_slot(find(scenario).resolve(), scenario, overrides, crises, uncertain)
     if not cached or cached[0][0].have_changed():
         files = WatchedFiles([scenario])
-        cached[:] = [(files, build_at_start(load(scenario, overrides), crises=crises, uncertain=uncertain))]
+        cached[:] = [(files, _with_room(build_at_start(load(scenario, overrides), crises=crises, uncertain=uncertain)))]
     return cached[0][1]
+
+
+def _with_room(start: Start) -> Start:
+    """Give each pool that a trial run outgrows twice the rows that it needed. A game's pools cannot grow once it has begun."""
+    drawn = start.space.drawn
+    for seed in TRIAL_SEEDS:
+        run = Run(start, seed)
+        advance_to(run, run.last_day + 1)
+        rows = {pool.name: len(getattr(run.space.world, pool.name)) for pool in POOLS.values()}
+        drawn = layout_with(
+            drawn, {name: 2 * size for name, size in rows.items() if size > len(getattr(start.space.world, name))}
+        )
+    return replace(start, space=resized(start.space, drawn))
 
 
 @lru_cache(maxsize=8)
@@ -92,7 +109,7 @@ class GameStart:
             raise ValueError(f"the seed must be between 0 and 2**64 - 1, not {setup.seed}")
         if start is None and setup.world:
             loaded = load_saved(decoded(setup.world, setup.scenario), setup.scenario)
-            start = build_at_start(loaded, crises=setup.crises, uncertain=setup.uncertain)
+            start = _with_room(build_at_start(loaded, crises=setup.crises, uncertain=setup.uncertain))
         self.start = start or start_of(setup.scenario, _overrides_of(setup), setup.crises, setup.uncertain)
         self.setup = replace(setup, governors=self.start.names.by_state_id(setup.governors))
         self.seats = Seats(self.names.states, self.setup.governors)

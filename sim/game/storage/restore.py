@@ -38,6 +38,7 @@ from sim.game.storage.migration_before_meters import MigrationBeforeMeters
 from sim.game.storage.save_header import Branch, Header, check_days
 from sim.game.storage.world_validation import WorldValidator
 from sim.rules.compiler.sources import rules_digest
+from sim.rules.engine.pool_growth import layout_with, resized
 from sim.rules.engine.run import Ruling, Run
 from sim.rules.orders.meter_readings import Meters
 from sim.rules.world.buffer import StateBuffer
@@ -94,6 +95,8 @@ class _Reader:
             raise ValueError(f"it has more than {MOST_GOALS:,} goals, the limit for a save")
         use_installed_fonts(header.scenario)
         start = _built(text, header.scenario, header.crises, header.uncertain, json.dumps(index.goals), slots)
+        rows = {table.name: table.shape[0] for table in index.layout}  # the game may have begun with enlarged pools
+        start = replace(start, space=resized(start.space, layout_with(start.space.drawn, rows)))
         self.same_rules = (header.rules, index.scenario_digest, index.revision) == (rules_digest(), start.digest, REVISION)
         self.migration = MIGRATIONS[index.revision](index, start, Run(start, header.seed).space, self.same_rules)
         if self.migration.size > 8 * start.space.drawn.bytes + 2**20:

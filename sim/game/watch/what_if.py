@@ -42,11 +42,11 @@ def under_rule(history: History, episode: Episode, is_ballot: bool) -> tuple[His
 def continuations(history: History, episode: Episode, count: int = CONTINUATIONS) -> Iterator[Episode]:
     """Yield a crisis as it goes with other random numbers from its outbreak on, once for each sample in which it breaks out."""
     run, past = history.morning_of(episode.undecided_on)
-    morning, last_day = run.space.content(), min(history.last_day + 1, episode.day + LONGEST)
+    morning, last_day = run.space.fork(), min(history.last_day + 1, episode.day + LONGEST)
     events, _ = logs_of(past)
     outbreak = past[-1]._replace(events=events[events["day"] >= episode.day], rulings=[])
     for sample in range(count):
-        run.space.take(morning)
+        run.move_to(morning.fork())
         run.space.world.now["seed"] = np.uint64(fork_rng_key(history.setup.seed, 0, episode.day, f"continuation {sample}"))
         parts, is_over = [outbreak], False
         while run.day < last_day and not is_over and run.fault is None:

@@ -35,12 +35,12 @@ def replay(start: NamedBeginning, seed: int, orders: Orders, until: int | None =
     if orders.scenario and orders.scenario != start.digest:
         raise ValueError(f"these orders belong to scenario {orders.scenario[:12]}, not to {start.digest[:12]}")
     run = Run(start, seed)
-    desk = Desk(run.space, run.setting, start.names, Orders(start.digest))
     for number, entry in enumerate(orders, 1):
         day = date.fromisoformat(entry["day"]).toordinal()
         if until is not None and day > until:
             break
         advance_to(run, day)
+        desk = Desk(run.space, run.setting, start.names, Orders(start.digest))
         refusal = desk.give(entry) if run.day == day else Refusal(None, f"it is {desk.today} already")
         if refusal is not None:
             raise ValueError(f"order {number} of {entry['day']} is refused on replay: {refusal.text}")

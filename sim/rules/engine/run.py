@@ -1,11 +1,12 @@
 """Drive a single run from Python, draining its ring buffers before they overflow."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import NamedTuple, Protocol
 
 import numpy as np
 
-from sim.rules.engine.day import AT_AN_ERROR, TO_BE_ANSWERED, TO_BE_DRAINED, begin_if_new, simulate_until
+from sim.rules.engine.day import AT_AN_ERROR, OF_NOBODY, TO_BE_ANSWERED, TO_BE_DRAINED, begin_if_new, simulate_until
+from sim.rules.engine.pool_growth import larger_layout, resized
 from sim.rules.vocab import kinds
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
@@ -79,21 +80,52 @@ class Run:
     """A simulation run in progress: a world state and its static data.
 
     If the initial state has `agents` (`sim.scenario.build.AgentSource`), they take part in `live` and `finish`.
+    When a pool runs out, `space` is replaced by a larger one, so keep no views of its tables while the run advances.
     """
 
     def __init__(self, start: InitialState, seed: int) -> None:
         """Copy the initial state, set the seed (0 to 2**64 - 1), and initialise the world if it is on its first day."""
         self.start = start
         self.seed = seed
-        self.space = start.world(seed)
+        self.on_move: Callable[[], None] | None = None
+        """Called when `space` has been replaced."""
+        self.move_to(start.world(seed))
         is_drawn = int(self.space.world.now["uncertain"][0]) & PARAMETERS
         self.setting = with_sampled_parameters(start.setting, seed) if is_drawn else start.setting
         begin_if_new(self.space.world, self.setting)
-        now = self.space.world.now
-        self._days, self._faults = now["day"], now["fault"]
-        self._rings = [(now[f"{ring}_written"], now[f"{ring}_drained"]) for ring in ("chronicle", "rulings")]
+        self._checkpoint: StateBuffer | None = None
         agents = getattr(start, "agents", None)
         self.driver: Driver | None = None if agents is None else agents.attach(self)
+
+    def move_to(self, space: StateBuffer) -> None:
+        """Continue in another buffer."""
+        self.space, now = space, space.world.now
+        self._days, self._faults = now["day"], now["fault"]
+        self._rings = [(now[f"{ring}_written"], now[f"{ring}_drained"]) for ring in ("chronicle", "rulings")]
+        if self.on_move is not None:
+            self.on_move()
+
+    def checkpoint(self) -> None:
+        """Keep the present state for `simulate` to go back to. Call it first, and again after every order or edit."""
+        if self._checkpoint is None or self._checkpoint.drawn is not self.space.drawn:
+            self._checkpoint = self.space.fork()
+        else:
+            np.copyto(self._checkpoint.buffer, self.space.buffer)
+
+    def simulate(self, end: int, stop_for_answers: int = OF_NOBODY) -> int:
+        """Do as `simulate_until`. If a pool runs out, repeat the days since the checkpoint with a larger one."""
+        (_, events_read), (_, rulings_read) = self._rings
+        today, read = self.day, (events_read.item(0), rulings_read.item(0))
+        why = simulate_until(self.space.world, self.setting, end, stop_for_answers)
+        while (drawn := larger_layout(self.space)) is not None:
+            assert self._checkpoint is not None
+            self.move_to(resized(self._checkpoint, drawn))
+            world = self.space.world
+            while simulate_until(world, self.setting, today, OF_NOBODY) == TO_BE_DRAINED:
+                self.drain()
+            world.now["chronicle_drained"], world.now["rulings_drained"] = read
+            why = simulate_until(world, self.setting, end, stop_for_answers)
+        return int(why)
 
     @property
     def has_news(self) -> bool:
@@ -132,8 +164,9 @@ class Run:
         if self.driver is not None:
             yield from self.driver.live(end)
             return
+        self.checkpoint()
         while True:
-            why = int(simulate_until(self.space.world, self.setting, end, int(stop_for_answers)))
+            why = self.simulate(end, int(stop_for_answers))
             events, rulings = drain(self.space)
             yield Drained(events, rulings, why)
             if why != TO_BE_DRAINED:

@@ -313,7 +313,7 @@ class Span(Strict):
 
 
 class Capacity(Strict):
-    """The sizes of the pools. Raise one if a run reports that it was full."""
+    """The first sizes of the pools. A run that fills one is repeated with a larger one, so they change no result."""
 
     crises: Annotated[int, Field(ge=4, le=512)] = 40
     proposals: Annotated[int, Field(ge=4, le=256)] = 24

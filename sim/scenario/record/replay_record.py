@@ -16,6 +16,7 @@ import numpy as np
 
 from sim.rules.compiler import call
 from sim.rules.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_ANSWERED, begin_if_new, simulate_until
+from sim.rules.engine.pool_growth import with_enough_rows
 from sim.rules.engine.run import Ruling, drain
 from sim.rules.orders.dispatch import order
 from sim.rules.orders.edits import STATUS_EVENTS, change_status
@@ -131,6 +132,18 @@ class HistoryReplay:
 
     def live_to(self, day: int) -> None:
         """Advance up to but excluding `day`. Raises RecordError if the simulation fails before then."""
+        events, rulings, settled, knows, setting = len(self.events), len(self.rulings), self._settled, self._knows, self._setting
+
+        def attempt(space: StateBuffer) -> None:
+            del self.events[events:], self.rulings[rulings:]
+            self.space, self._settled, self._knows, self._setting = space, {*settled}, knows, setting
+            self._follow_record(day)
+
+        with_enough_rows(self.space.fork(), self.space, attempt)
+        if fault := int(self.space.world.now["fault"][0]):
+            raise RecordError(f"history cannot be replayed as recorded: {kinds.FAULTS[fault]} on {date.fromordinal(self.day)}")
+
+    def _follow_record(self, day: int) -> None:
         end = min(day, self._diverges)
         for fact in sorted((*self._seats, *self._openings), key=lambda fact: fact.day):
             if self.day < fact.day < end:
@@ -161,7 +174,7 @@ class HistoryReplay:
     def _live(self, day: int) -> None:
         """Advance to `day`, pausing at the start of each day on which a government must decide."""
         world, why = self.space.world, TO_BE_ANSWERED
-        while why != AT_THE_DAY:
+        while why not in (AT_THE_DAY, AT_AN_ERROR):
             why = int(simulate_until(world, self._setting, day, OF_ANYBODY))
             if why == TO_BE_ANSWERED:
                 self._note_answers()
@@ -171,9 +184,6 @@ class HistoryReplay:
             events, rulings = drain(self.space)
             self.events.extend(events)
             self.rulings.extend(rulings)
-            if why == AT_AN_ERROR:
-                fault = kinds.FAULTS[int(world.now["fault"][0])]
-                raise RecordError(f"history cannot be replayed as recorded: {fault} on {date.fromordinal(self.day)}")
 
     def _decide(self) -> None:
         """Submit the recorded choice for each decision due today. Unrecorded decisions are left to the decision model."""

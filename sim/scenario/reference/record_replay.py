@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.rules.engine.day import TO_BE_DRAINED, simulate_until
+from sim.rules.engine.day import TO_BE_DRAINED
 from sim.rules.engine.risks import raise_to_present_chances, read_event_inputs
 from sim.rules.engine.run import Run
 from sim.rules.vocab import history, kinds
@@ -65,18 +65,18 @@ def replay_record(start: RecordStart, seed: int, until: date, habituation: float
     is_weighed = (setting.recorded["risk"] != history.NO_RISK) & (setting.recorded["risk"] < history.SUCCESSION)
     due = sorted(((int(setting.script["at"][event]), event) for event in np.flatnonzero(is_weighed).tolist()), reverse=True)
     run = Run(start._replace(setting=setting), seed)
-    world = run.space.world
+    run.checkpoint()
     while run.day < end:
         while due and due[-1][0] <= run.day:
             day, event = due.pop()
             if day == run.day:
-                read_event_inputs(world, setting, readings, event)
+                read_event_inputs(run.space.world, setting, readings, event)
         stop = min(end, run.day + STEP, due[-1][0] if due else end)
-        while simulate_until(world, setting, stop, 0) == TO_BE_DRAINED:  # draining at every step costs more than the run
+        while run.simulate(stop) == TO_BE_DRAINED:  # draining at every step costs more than the run
             chances |= _drain_chances(run)
         if run.fault is not None:
             raise ValueError(f"the run with seed {seed} failed: {run.fault}")
-        raise_to_present_chances(world, setting, readings, date.fromordinal(run.day - 1).year - first_year)
+        raise_to_present_chances(run.space.world, setting, readings, date.fromordinal(run.day - 1).year - first_year)
     chances |= _drain_chances(run)
     pairs, states = readings.pair_reference, readings.state_reference
     rows: dict[Subject, np.ndarray] = {event: readings.recorded["inputs"][event : event + 1] for event in chances}

@@ -351,7 +351,9 @@ def test_options_that_nobody_takes_and_hazards_that_cannot_come_up_are_told(tmp_
 
 
 def test_a_run_that_fails_is_an_error_of_the_dynamic_layer():
-    found = report("tests/experiments/batch/overfull.yaml", (), DynamicCheckOptions(12))
+    assert report("tests/experiments/batch/overfull.yaml", (), DynamicCheckOptions(12)).errors == 0
+    endless = ("events.trouble.hazard=300", "span.to=2009-12-31")
+    found = report("tests/experiments/batch/overfull.yaml", endless, DynamicCheckOptions(1))
     assert "run-failed" in {one.fault.key for one in found.findings}
     assert found.errors == 1
 

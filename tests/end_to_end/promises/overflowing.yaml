@@ -1,4 +1,4 @@
-# The tutorial with more crises on one day than it has rows for, so that every game fails on 10 December 2000.
+# The tutorial with more crises on one day than it has rows for, on 10 December 2000.
 format: 3
 id: overflowing
 title: Too many crises

@@ -11,9 +11,9 @@ import pytest
 from sim.cli import main
 from sim.game.core.failure import CAPACITIES, SimulationError, failure_of
 from sim.game.turns.table import Table
+from sim.rules.engine.pool_growth import POOLS
 from sim.rules.vocab import kinds
 from sim.scenario.models.schema import Capacity
-from sim.scenario.run_faults import CAPACITY_KEYS
 from sim.seats import article4_v0, json_lines
 from sim.seats.benchmark.agents import Agent
 from sim.seats.benchmark.errors import AgentError, BenchmarkError
@@ -33,6 +33,12 @@ REPORT = {
 
 def is_reported(text):
     return all(part in text for part in REPORT.values()) and "Score" not in text
+
+
+@pytest.fixture(autouse=True)
+def unforeseen(monkeypatch):
+    """No trial run foresees the overflow, as when a player's moves cause it."""
+    monkeypatch.setattr("sim.game.core.setup.TRIAL_SEEDS", ())
 
 
 @pytest.fixture
@@ -61,14 +67,14 @@ def test_a_failed_game_can_be_saved_and_played_on_from_an_earlier_day(failed, tm
 
 
 def test_every_error_of_the_engine_has_a_cause_and_a_remedy(failed):
-    assert {*CAPACITY_KEYS.values()} == set(Capacity.model_fields) and CAPACITY_KEYS.keys() == CAPACITIES.keys()
+    assert {pool.name for pool in POOLS.values()} == set(Capacity.model_fields) and POOLS.keys() == CAPACITIES.keys()
     world, causes = failed.game.space.fork().world, set()
     for fault in range(1, len(kinds.FAULTS)):
         world.now["fault"] = fault
         failure = failure_of(world)
         causes.add(failure.cause)
         if fault in CAPACITIES:
-            key = CAPACITY_KEYS[fault]
+            key = POOLS[fault].name
             assert f"capacity.{key} in the scenario above {getattr(failed.game.scenario.capacity, key)}," in failure.remedy
     assert len(causes) == len(kinds.FAULTS) - 1
 

@@ -1,4 +1,4 @@
-# Room for four crises, and a hazard that sometimes opens more: some runs end in a fault, others do not.
+# Room for four crises, and a hazard that sometimes opens more: some runs outgrow the pool, others do not.
 # Disasters, since they have no places to be fought over and so never end here: they do not fade, and nobody can win.
 format: 2
 id: overfull
