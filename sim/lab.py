@@ -24,6 +24,7 @@ import polars as pl
 
 from sim.agents.model import AllianceModel, OrderRefused
 from sim.experiments.batch.errors import BatchError
+from sim.experiments.batch.failed_runs import require_sound
 from sim.experiments.drivers import batches, partitions, replication
 from sim.experiments.drivers.agents import Agents, with_agents
 from sim.experiments.drivers.comparisons import ComparisonRequest, ComparisonResult, run_comparison, under_both_voting_rules
@@ -94,10 +95,12 @@ def run(
     start, _ = with_agents(start, agents)
     rows, names = [], start.names
     narrator = Narrator(start.scenario, names, seed, start.space.world)
-    for part in Run(start, seed).live(None if until is None else as_date(until, "--until").toordinal() + 1):
+    run = Run(start, seed)
+    for part in run.live(None if until is None else as_date(until, "--until").toordinal() + 1):
         names = names.with_renames(part.events)
         motions = motion_descriptions(part.rulings, names)
         rows += [event_from_row(row, names, motions, narrator=narrator) for row in part.events]
+    require_sound(run.space)
     return pl.DataFrame(
         {
             "date": [row.date for row in rows],

@@ -561,7 +561,7 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("card-never-seen", "dynamic", "the card came in none of the games played", "review its trigger and its `if`"),
     CodeInfo("goal-always-won", "dynamic", "every player won the goal, even an idle one", "make it harder, or threaten it"),
     CodeInfo("goal-never-won", "dynamic", "no player won the goal", "make it easier, or add an answer that leads to it"),
-    CodeInfo("run-failed", "dynamic", "a run failed with an error", "increase the pool size under `capacity`, or report it"),
+    CodeInfo("run-failed", "dynamic", "a run failed with an error", "follow the hint, or report it"),
 )
 """All diagnostic codes, by layer."""
 KEYS = {entry.key: entry for entry in ENTRIES}

@@ -7,9 +7,10 @@ import numpy as np
 
 from sim.experiments.comparison.milestones import EVENT, Milestone, MilestoneReader
 from sim.narration.risks import WeighedRisk, weighed_risks
+from sim.rules.engine.pool_growth import resized
 from sim.rules.engine.run import Ruling, Run
 from sim.rules.vocab import history, kinds
-from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.buffer import BufferLayout, StateBuffer
 
 CHECKPOINT_DAYS = 365
 
@@ -21,7 +22,7 @@ class RunRecord:
         self.reader, self.start, self.names, self.seed = reader, reader.start, reader.names, seed
         run, parts = Run(self.start, seed), []
         self.first_day, self.last_day = run.day, run.last_day
-        self._changes: dict[int, tuple[np.ndarray, np.ndarray]] = {}
+        self._changes: dict[int, tuple[BufferLayout, np.ndarray, np.ndarray]] = {}
         """For some days, which words of the world state differ from the start, and their values. Whole copies are too large."""
         self._latest = (0, run.space)
         self._values: dict[tuple[str, int], float | None] = {}
@@ -52,15 +53,17 @@ class RunRecord:
             self._keep(day, run.space)
             self._latest = (day, run.space)
         if self._latest[0] != day:
-            space, (indices, values) = self.start.space.fork(), self._changes[day]
+            drawn, indices, values = self._changes[day]
+            space = resized(self.start.space, drawn)
             space.buffer.view(np.int64)[indices] = values
             self._latest = (day, space)
         return self._latest[1]
 
     def _keep(self, day: int, space: StateBuffer) -> None:
-        words = space.buffer.view(np.int64)
-        indices = np.flatnonzero(words != self.start.space.buffer.view(np.int64)).astype(np.int32)
-        self._changes[day] = (indices, words[indices])
+        words, first = space.buffer.view(np.int64), self.start.space
+        first = first if space.drawn is first.drawn else resized(first, space.drawn)
+        indices = np.flatnonzero(words != first.buffer.view(np.int64)).astype(np.int32)
+        self._changes[day] = (space.drawn, indices, words[indices])
 
     def opening_of(self, crisis: Milestone) -> np.record | None:
         """Return the row with which a milestone's crisis opened, or None if it has none."""
