@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# The real timeline with a longer span, and a game that starts where its record ends. README.md describes the setting.
+# The real timeline with a longer span, whose runs and games start where its record ends. README.md describes the setting.
 format: 9
 id: present
 title: "The present, 2026 to 2035"

@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Sequence
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -33,7 +34,7 @@ def print_batch(folder: Path, summary: Data, page: Path | None, source: str = ""
             compare_command(answer.parent, source, card),
         ]
         comparison = parts if columns(" ".join(parts)) > WIDTH else [" ".join(parts)]  # a command is never broken
-    _print_answer(answer, comparison + _pointer(page))
+    _print_answer(answer, _about_record(summary) + comparison + _pointer(page))
 
 
 def print_comparison(out: Path, comparison: Data, explanation: Data, page: Path | None, **wanted: bool) -> None:
@@ -41,14 +42,26 @@ def print_comparison(out: Path, comparison: Data, explanation: Data, page: Path 
     from sim.experiments.comparison.answer import comparison_answers, summaries_of
     from sim.experiments.comparison.terminal import Details, Text, comparison_details
 
-    answers, paper = comparison_answers(comparison, explanation, summaries_of(out, comparison)), TableOutput()
+    summaries = summaries_of(out, comparison)
+    answers, paper = comparison_answers(comparison, explanation, summaries), TableOutput()
+    age = max(map(_about_record, summaries.values()), default=[])
     for answer in answers:
-        _print_answer(answer, _pointer(page) if answer is answers[-1] else [""])
+        _print_answer(answer, age + _pointer(page) if answer is answers[-1] else [""])
     for part in comparison_details(comparison, explanation, read_json(out / STORIES_DATA) or {}, Details(**wanted)):
         if isinstance(part, Text):
             paper.line(" " * part.indent + part.text, "bold" if part.is_heading else "", hanging=min(part.indent, 2))
         else:
             paper.blocks([part])
+
+
+def record_age(until: date) -> str:
+    """Return how old a record that ends on a day is. Only the screen says so, since stored results must not depend on today."""
+    days = (date.today() - until).days
+    return f"The record ends on {until}{f', {days:,} days ago' if days > 1 else ''}. The runs know no later event."
+
+
+def _about_record(summary: Data) -> list[str]:
+    return [record_age(date.fromisoformat(summary["record_until"]))] if "record_until" in summary else []
 
 
 def _pointer(page: Path | None) -> list[str]:

@@ -1,5 +1,6 @@
 """`article4 forecast`: dated probabilities for the years after a scenario's record."""
 
+from datetime import date, timedelta
 from typing import Annotated
 
 import typer
@@ -32,6 +33,7 @@ def command(
 
     The result is a model's conditional projection, not a prediction. The scenario needs `history: living`.
     """
+    from sim.cli.batch_answers import record_age
     from sim.experiments.forecast.runner import ForecastError, forecast, load_for_forecast
     from sim.experiments.forecast.tables import CAVEAT, forecast_blocks, forecast_values
 
@@ -65,7 +67,12 @@ def command(
         legend += "For parameter uncertainty, use `--uncertain parameters` with at least 200 runs."
     prose = TableOutput(TEXT_WIDTH)
     prose.line(legend)
-    TableOutput().blocks(forecast_blocks(result))
+    reference, today = loaded.scenario.reference, date.today()
+    if reference is not None and result.first_day == reference.until + timedelta(days=1):
+        prose.line(record_age(reference.until))
+    if result.horizons[0] < today:
+        prose.line("A column marked (past) is about days that have passed: the model does not know what happened in them.")
+    TableOutput().blocks(forecast_blocks(result, today))
     for paragraph in ("", CAVEAT, ""):
         prose.line(paragraph)
     words = ["article4", "run", scenario, "--seed", str(seed), "--until", str(last)]

@@ -271,6 +271,8 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     }
     described: dict[str, Any] = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
+    if (reference := start.scenario.reference) is not None and reference.until.toordinal() + 1 == world.now["day"][0]:
+        described["record_until"] = reference.until.isoformat()
     described["wars"] = {name: day.isoformat() for name, day in recorded_wars(start).items()}
     described["great_powers"] = [name for name, state in start.scenario.states.items() if state.great_power]
     described["councils"] = council_labels(start)

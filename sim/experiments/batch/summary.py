@@ -205,7 +205,7 @@ class SummaryAccumulator:
             if nuclear_wars := count_nuclear_wars(runs_file.parent, self._labels.get("great_powers", ())):
                 totals["runs_with"]["nuclear_powers_fight"] = nuclear_wars
             summary |= totals | count_own_crisis(runs_file.parent, self._labels["focus"], totals["crisis_totals"], own)
-        summary |= {key: self._labels[key] for key in ("former_names", "own", "councils") if key in self._labels}
+        summary |= {key: self._labels[key] for key in ("former_names", "own", "councils", "record_until") if key in self._labels}
         if variant := self._labels.get("variant"):
             wars = {war: day for war, day in self._labels["wars"].items() if variant["since"] <= day <= variant["until"]}
             is_scripted = asked["crises"] != "drawn"

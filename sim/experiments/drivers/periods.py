@@ -7,13 +7,14 @@ from sim.experiments.batch.metadata_reader import read_summary
 from sim.experiments.batch.parquet import read_table
 from sim.scenario.load import examine, load_for_runs
 from sim.scenario.merging.neighbours import entry_override, waiting_states
+from sim.scenario.merging.what_if import is_start_written
 from sim.scenario.reader.discovery import find
 
 
 def aligning_overrides(worlds: Sequence[tuple[str, Sequence[str]]]) -> list[list[str]]:
     """Return, for each scenario with its overrides, the further overrides that give it the others' period and neighbours.
 
-    A scenario without a `start` gets the others', unless events of its author would then be in the past. A parent runs on to the
+    A scenario whose file has no `start` gets the others', unless events of its author would then be in the past. A parent runs on to the
     last day of its longest variant. A neighbour that only others name enters with its shipped values.
 
     Raises:
@@ -22,7 +23,8 @@ def aligning_overrides(worlds: Sequence[tuple[str, Sequence[str]]]) -> list[list
     loaded = [load_for_runs(world, overrides) for world, overrides in worlds]
     scenarios, named = [one.scenario for one in loaded], dict.fromkeys(code for one in loaded for code in one.written.neighbours)
     parents = [{one.file.resolve() for one in examine(*world, is_played=False).layers[:-1] if one.file} for world in worlds]
-    starts, found = {scenario.start for scenario in scenarios} - {None}, []
+    starts, found = {one.scenario.start for one in loaded if is_start_written(one.written)}, []
+    starts = starts or {*sorted(scenario.start for scenario in scenarios if scenario.start)[:1]}
     for (world, overrides), scenario, own in zip(worlds, scenarios, loaded, strict=True):
         absent = (code for code in named if code in waiting_states(own.written) and code not in scenario.states)
         entries = [entry_override(code) for code in absent]
@@ -30,7 +32,7 @@ def aligning_overrides(worlds: Sequence[tuple[str, Sequence[str]]]) -> list[list
         last = max((span.last for span in variants if span.first == scenario.span.first), default=scenario.span.last)
         has_own_end = any(override.startswith("span") for override in overrides)
         more = [*entries, f"span.to={last}"] if last > scenario.span.last and not has_own_end else entries
-        if len(starts) == 1 and scenario.start is None:
+        if len(starts) == 1 and scenario.start not in starts and not is_start_written(own.written):
             later = [*more, f"start={next(iter(starts))}"]
             tried = examine(world, (*overrides, *later), is_played=False)
             more = later if tried.loaded is not None and all(fault.key != "before-start" for fault in tried.faults) else more

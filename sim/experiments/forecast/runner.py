@@ -17,6 +17,7 @@ from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.uncertainty import PARAMETERS, draw_of
 from sim.scenario.build import Start, build, with_reference
 from sim.scenario.load import LoadedScenario, load
+from sim.scenario.merging.what_if import is_start_written
 from sim.scenario.record.late_start import history_with
 from sim.scenario.record.replay_record import as_recorded
 from sim.scenario.run_faults import remedy_for_fault
@@ -82,9 +83,9 @@ class Forecast:
 
 
 def first_free_day(loaded: LoadedScenario) -> date:
-    """Return the day after a scenario's record ends, or its first day if it has a `start` or no reference."""
+    """Return the day after a scenario's record ends, or its first day if its file has a `start` or no reference."""
     scenario = with_reference(loaded).scenario
-    if scenario.reference is None or scenario.start is not None:
+    if scenario.reference is None or is_start_written(loaded.written):
         return scenario.first_day
     return max(scenario.span.first, min(scenario.reference.until, date.max - timedelta(days=1)) + timedelta(days=1))
 

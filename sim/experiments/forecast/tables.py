@@ -1,6 +1,7 @@
 """Present a forecast as tables and as JSON values."""
 
 import math
+from datetime import date
 from itertools import groupby
 from typing import Any
 
@@ -43,12 +44,13 @@ YEARS_SHOWN = (0, 2, 4)
 """The indices of the horizons that the tables show before the last one."""
 
 
-def forecast_blocks(result: Forecast) -> list[Block]:
-    """Return one table for each question that has a row to show."""
+def forecast_blocks(result: Forecast, today: date) -> list[Block]:
+    """Return one table for each question that has a row to show. Horizons before `today` are marked."""
     last = len(result.horizons) - 1
     columns = [*(index for index in YEARS_SHOWN if index < last), last]
     has_range = any(chance.parameter_low is not None for chance in result.chances)
-    head = (*(f"by {result.horizons[index]}" for index in columns), *(("parameters",) if has_range else ()))
+    horizons = (result.horizons[index] for index in columns)
+    head = (*(f"by {day} (past)" if day < today else f"by {day}" for day in horizons), *(("parameters",) if has_range else ()))
     members = {result.origin.names.states[state] for state in members_at(result.origin)}
     blocks = []
     for question, chances in groupby(result.chances, lambda chance: chance.question):

@@ -33,6 +33,7 @@ ONLY_SHOWN = (
     "name", "short", "flag", "at", "briefing", "playable", "difficulty", "goals", "source", "note", "title", "secretaries",
 )  # fmt: skip
 """Keys of their entries that no run reads."""
+SHOWN_OF_EVENT = ("title", "presumes", "plain_title", "narrative", "in_article", "source", "note")
 HISTORY_DIFFERS = "history differs since "
 """Begins the note on inherited bookmarks that begin after a variant's first change."""
 
@@ -81,11 +82,7 @@ def first_difference(base: MergedSource, own: MergedSource, cut: Iterable[KeyPat
         written = own.data.get(section)
         if isinstance(written, dict):
             for name, entry in written.items():
-                shown = (
-                    ("title", "presumes", "plain_title", "narrative", "in_article", "source", "note")
-                    if section == "events"
-                    else ONLY_SHOWN
-                )
+                shown = SHOWN_OF_EVENT if section == "events" else ONLY_SHOWN
                 if not isinstance(entry, dict) or not entry.keys() <= {*shown}:
                     paths.append((section, name))
         elif written not in (None, base.data.get(section)):

@@ -19,7 +19,7 @@ from sim.scenario.merging.reference_owner import mark_free_history, settle_refer
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished
 from sim.scenario.merging.voting import apply_voting
-from sim.scenario.merging.what_if import start_of
+from sim.scenario.merging.what_if import imply_start, start_of
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.event_search import suggest_event
 from sim.scenario.reader.catalogues import Translations
@@ -235,6 +235,7 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
         from sim.scenario.merging.override import overridden  # deferred: the schema takes longer to import than a file to read
 
         faults += overridden(written, given, applied)
+    imply_start(written, [layer.written for layer in layers])
     about_voting = apply_voting(written, [layer.written for layer in layers], start_of(written))
     faults += [fault for fault in about_voting if fault.severity == "error"]
     if faults:

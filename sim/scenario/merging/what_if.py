@@ -8,7 +8,7 @@ from pathlib import Path
 
 from sim.scenario.errors import Diagnostic
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
-from sim.scenario.merging.inherited_game import GAME
+from sim.scenario.merging.inherited_game import GAME, SHOWN_OF_EVENT
 from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.merging.voting import AMENDMENT, apply_voting
 from sim.scenario.reader.discovery import MAIN_FILE, shipped_id
@@ -45,8 +45,9 @@ def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> lis
         layers: What each of its main files writes with its includes, base first.
 
     Returns:
-        The diagnostics about an author's events and bookmarks that are dated before `start`, a missing `start`, and `voting`.
+        The diagnostics about an author's events and bookmarks that are dated before `start`, and about `voting`.
     """
+    imply_start(written, layers)
     start = start_of(written)
     faults = []
     if start is not None:
@@ -57,8 +58,6 @@ def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> lis
         if not is_dropped and any(str(mark.get("day")) < start for mark in marks):
             for section in GAME:
                 written.drop((section,))
-    elif "start" not in written.data:
-        faults += past_is_rerun(written, layers)
     return faults + apply_voting(written, layers, start)
 
 
@@ -100,32 +99,44 @@ def dated_too_early(written: MergedSource, layers: Sequence[MergedSource], start
             yield written.fault("before-start", path, message, hint, severity="error" if is_together else "warning")
 
 
-def past_is_rerun(written: MergedSource, layers: Sequence[MergedSource]) -> Iterator[Diagnostic]:
-    """Yield a warning if a variant without a `start` is only about the time after the record, whose years it would simulate."""
-    own = layers[-1]
-    if "extends" not in own.data or "diverges" in own.data or _is_shipped(own):
+def imply_start(written: MergedSource, layers: Sequence[MergedSource]) -> None:
+    """Give a `start` to a variant without one that is about the time after the record, lest each run simulate history again.
+
+    A variant is about that time if it `diverges` only then, or if all of its dated changes are. It starts when the record ends,
+    or on the day of an earlier change.
+    """
+    until, first, last = (_valid_day(written.value(path)) for path in (("reference", "until"), ("span", "from"), ("span", "to")))
+    if "start" in written.data or "extends" not in layers[-1].data or not (until and first and last) or last <= until:
         return
-    if "events" not in own.data and own.data.keys() & set(GAME):  # a game begins at its bookmark
-        return
-    days = [_valid_day(written.value(path)) for path in (("reference", "until"), ("diverges",), ("span", "from"), ("span", "to"))]
-    until, diverges, first, last = (day or "" for day in days)
-    if not all(days) or diverges <= until or last <= until:
-        return
+    days, after = _days_of_changes(written, layers, first), str(date.fromisoformat(until) + timedelta(days=1))
+    diverges = _valid_day(written.data.get("diverges")) or min(days, default=first)
+    if diverges >= after and (start := min([after, *days])) > first:
+        written.data["start"] = start
+        written.derived["start",] = "the end of the record" if start == after else "the first change to the record"
+
+
+def _days_of_changes(written: MergedSource, layers: Sequence[MergedSource], first: str) -> list[str]:
+    """Return the days of the events that authors or overrides add, change or remove, and of the bookmarks of an author's game."""
     variants = [layer for layer in layers if "extends" in layer.data and not _is_shipped(layer)]
-    files = files_in(variants) | {OPTION}
-    edited = {name for one in variants for name, _ in mapping_entries(one.data.get("events"))}
-    dated = [
-        day
-        for name, entry in mapping_entries(written.data.get("events"))
-        if (day := _valid_day(entry.get("at"))) and (name in edited or file_of(written, ("events", name, "at")) in files)
-    ]
-    removed = (text for one in variants if isinstance(listed := one.data.get("remove"), list) for text in listed)
-    if any(day <= until for day in dated) or any(str(text).startswith("events") for text in removed):
-        return
-    day, earliest = (date.fromisoformat(one) + timedelta(days=1) for one in (until, first))
-    message = f"there is no `start`, so each run simulates history again from {first}, and may differ from the record by {day}"
-    hint = f"write `start: {day}` to begin from the recorded state, or `start: {earliest}` to keep the rerun"
-    yield own.fault("past-rerun", ("extends",), message, hint, severity="warning")
+    lists = (layer.data.get(key) for layer in variants for key in ("remove", "replace"))
+    paths = [tuple(str(text).split(".")) for listed in lists if isinstance(listed, list) for text in listed]
+    paths += [root for _, root in written.origins.values() if root]  # only an override has a root path
+    for layer in variants:
+        events = mapping_entries(layer.data.get("events"))
+        paths += [("events", name, key) for name, entry in events for key in entry]
+        paths += [("choices", name) for name in choices] if isinstance(choices := layer.data.get("choices"), dict) else []
+    if ("events",) in paths:
+        return [first]
+    changes = (path for path in paths if path[0] in ("events", "choices") and {*path[2:3]}.isdisjoint(SHOWN_OF_EVENT))
+    days = [source.value(("events", *path[1:2], "at")) for path in changes for source in (written, *layers)]
+    if any(layer.data.keys() & {*GAME} for layer in variants):
+        days += [mark.get("day") for _, mark in mapping_entries(written.data.get("bookmarks"))]
+    return [day for day in map(_valid_day, days) if day]
+
+
+def is_start_written(written: MergedSource) -> bool:
+    """Return whether a file or an override gives a scenario its `start`."""
+    return written.data.get("start") is not None and ("start",) not in written.derived
 
 
 def _is_shipped(layer: MergedSource) -> bool:
