@@ -28,12 +28,6 @@ ENTRIES: tuple[CodeInfo, ...] = (
     CodeInfo("foreign-column", "syntax", "a feature's `owner` or `within` is no id, and is ignored", "correct or rename it"),
     CodeInfo("past-dropped", "meaning", "a later `span` drops the inherited events before it", "write `start: DAY` instead"),
     CodeInfo(
-        "past-rerun",
-        "meaning",
-        "a what-if about the time after the record has no `start`, so every run simulates the recorded years again",
-        "write the day after the record as `start`, or an early `start` to keep the rerun",
-    ),
-    CodeInfo(
         "change-undone",
         "meaning",
         "the scenario that is extended undoes a change of a membership, a clause, a base or a piece of land",

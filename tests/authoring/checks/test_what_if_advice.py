@@ -6,9 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from sim import lab
 from sim.authoring.checks.check import report, report_text
-from sim.cli import main
 from sim.experiments.comparison.changes import scenario_changes
 from sim.narration.effects import effects_in_words
 from sim.narration.event_labels import describe_change
@@ -211,30 +209,3 @@ def test_the_way_to_dissolve_an_organisation_leaves_no_member():
     list(run.live(date(2001, 1, 3).toordinal()))
     assert not {*run.space.world.seats["status"][start.names.organisation("PACT")].tolist()} & {*kinds.IN}
     assert only_fault(with_effect("abolish: {state: BET}")).suggestion == 'did you mean "dissolve"?'
-
-
-LATER = f"events: {{new: {{at: 2001-09-01, {NOTHING}}}}}"
-
-
-@pytest.mark.parametrize(("lines", "parent", "count"), [
-    (LATER, "future", 1), ("", "future", 1), (LATER, "world", 0), (f"{LATER}\nstart: 2001-07-01", "future", 0),
-    (f"{LATER}\nstart: 2000-01-02", "future", 0), (LATER.replace("09-01", "06-30"), "future", 0),
-    ("events: {fall: {if: 'false'}}", "future", 0), ("remove: [events.fall]", "future", 0),
-    ("span: {to: 2001-06-30}", "future", 0),
-])  # fmt: skip
-def test_a_question_about_the_future_without_a_start_is_warned_of(lines, parent, count, what_if):
-    faults = found(what_if(lines, parent), "past-rerun")
-    assert [(one.place.line, re.findall("`(.+?)`", one.suggestion)) for one in faults] == [
-        (2, ["start: 2001-07-01", "start: 2000-01-02"])
-    ] * count
-
-
-@pytest.mark.extended
-def test_every_way_to_run_shows_that_warning(what_if, tmp_path, capsys):
-    path, few = what_if(LATER, "future"), ["--runs", "2", "--jobs", "1", "--out"]
-    compare = ["compare", str(tmp_path / "future.yaml"), path, "--partings", "0", *few, str(tmp_path / "b")]
-    for command in (["run", path], ["batch", path, *few, str(tmp_path / "a")], compare):
-        assert main(command) == 0 and "past-rerun" in capsys.readouterr().err
-    with pytest.warns(UserWarning) as caught:
-        lab.run(path)
-    assert any("past-rerun" in str(one.message) for one in caught)

@@ -63,6 +63,7 @@ def _question(title: str, summary: Data) -> str:
     parts = [words.counted(findings.completed_runs(summary), "run")]
     parts += [f"without {summary['counts']['faulted']:,} that failed"] if summary["counts"]["faulted"] else []
     parts += [rule if rule.startswith("the ") else f"voting by {rule}"] if rule else []
+    parts += [f"as recorded until {summary['record_until']}"] if "record_until" in summary else []
     parts += [CRISES[summary["crises"]]] if summary["crises"] in CRISES else []
     parts += [SAMPLED[name] for name in sampled_inputs(summary)]
     parts += [f"with {', '.join(summary['overrides'])}"] if summary["overrides"] else []
