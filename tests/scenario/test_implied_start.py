@@ -82,7 +82,7 @@ def test_only_the_screen_says_how_old_the_record_is(tmp_path, capsys, monkeypatc
     assert "days ago" not in summary + page
     assert main(["pack", str(tmp_path / "out"), "--out", str(tmp_path / "out.zip")]) == 0
     monkeypatch.chdir(tmp_path)
-    assert main(["unpack", "out.zip", "--verify", "--into", "again"]) == 0
+    assert main(["unpack", "out.zip", "--verify", "--out", "again"]) == 0
 
 
 def test_a_forecast_marks_the_horizons_that_have_passed(capsys, monkeypatch):

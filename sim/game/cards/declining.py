@@ -20,7 +20,7 @@ def passed_over(card: CardEntry, answer: str) -> list[OrderEntry]:
 
 def implied_refusals(cabinet: Government, card: CardEntry, answer: str) -> Iterator[Order]:
     """Yield the orders that decline the open decisions which a card offers and the chosen answer ignores."""
-    for decision in {decision_for(cabinet, order) for order in passed_over(card, answer)} - {None}:
+    for decision in dict.fromkeys(decision_for(cabinet, order) for order in passed_over(card, answer)):
         if decision is not None and DECLINES[decision.kind] in decision.options:
             yield answer_order(decision, DECLINES[decision.kind])
 

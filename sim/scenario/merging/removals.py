@@ -68,7 +68,7 @@ def drop_dependents(base: MergedSource, own: MergedSource, gone: Iterable[str]) 
     note_left_out(base, [(kind_of(str(path[-2])), str(path[-1]), reason) for path, reason in dropped])
     spoken_of = set().union(*(names_in(body) for _, body in _inherited_events(base, own))) & lost if lost else set()
     spoken_of |= names_in(base.data.get("clauses")) & lost
-    for name in spoken_of:
+    for name in sorted(spoken_of):  # the order of events is part of the digest
         base.data["events"][name] = dict(NEVER)
         base.origins["events", name] = own.origin(())
     base.never |= spoken_of
