@@ -88,11 +88,11 @@ class Game(GameReadings):
 
         Raises:
             ScenarioError: The scenario is invalid.
-            ValueError: A state, governor, bookmark or seed is invalid.
+            ValueError: A state, governor, bookmark or seed is invalid, or an option has the wrong type.
         """
         setup = Setup(
-            str(scenario), int(seed), dict(governors or {}), crises, uncertain, tuple(overrides), b"", bookmark, length,
-            tuple(known),
+            str(scenario), int(seed), dict(governors or {}), crises=crises, uncertain=uncertain, overrides=tuple(overrides),
+            bookmark=bookmark, length=length, known=tuple(known),
         )  # fmt: skip
         game = cls(GameStart(setup))
         game.govern_by_computer()

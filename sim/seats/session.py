@@ -98,7 +98,7 @@ class SeatSession:
             require_maskable(language or self.language)
         table.set_language(language or self.language)
         self.mask = Mask(self.game) if names == "masked" else None
-        self.record = read_note(self.game, NOTE, SessionRecord, "the save") or SessionRecord()
+        self.record = read_note(self.game, NOTE, SessionRecord) or SessionRecord()
         for seat in self.game.seats.people:
             if seat not in self.record.seats or self.record.seats[seat].read.events > self.game.seen_events:
                 self.record.seats[seat] = SeatRecord(read=cursor_now(self.game, seat, len(self.record.messages)))

@@ -7,7 +7,6 @@ from functools import cache
 import pytest
 
 from sim.game.storage import saves
-from sim.game.storage.save_file import SaveError
 from sim.game.turns.questions import FORECASTS
 from sim.game.turns.table import Table
 from sim.rules.vocab import kinds
@@ -209,11 +208,10 @@ def test_a_save_resumes_at_the_same_question_with_messages_and_counts(tmp_path):
     assert loaded.table.schedule.ask == set(NO_FIGHTS)
 
 
-def test_a_damaged_record_in_a_save_is_named(tmp_path):
+def test_a_save_opens_although_a_program_has_used_the_keys_of_our_notes(tmp_path):
     game = january().game
-    game.notes["schedule"] = {"ask": ["everything"]}
-    with pytest.raises(SaveError, match=r"one.article4 is damaged: notes.schedule.ask.0"):
-        Table.load(saves.save(game, tmp_path / "one.article4"))
+    game.notes |= {"schedule": {"ask": ["everything"]}, "seats": ["ARM"]}
+    assert SeatSession(Table.load(saves.save(game, tmp_path / "one.article4"))).view().text
 
 
 def test_in_a_large_council_unlisted_offers_are_counted_and_stay_legal(monkeypatch):

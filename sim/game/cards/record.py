@@ -115,7 +115,7 @@ class GameRecord(GamePosition):
         number = len(self.branches)
         self.branch.detach()
         new = self.branch.branch(
-            number, name or f"branch {number} of {self.today}", self.day, self.seen_events, self.seen_rulings,
+            number, str(name or f"branch {number} of {self.today}"), self.day, self.seen_events, self.seen_rulings,
             self.seen_samples, self.given_today,
         )  # fmt: skip
         following = self._next_saved()

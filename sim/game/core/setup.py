@@ -2,10 +2,11 @@
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import field, replace
 from functools import cached_property, lru_cache
 
 import numpy as np
+from pydantic.dataclasses import dataclass
 
 from sim.game.core.added_crisis import added_crisis, added_crisis_overrides
 from sim.game.core.bookmarks import HOUR, Begun, begun_at, with_seats
@@ -37,7 +38,10 @@ TRIAL_SEEDS = range(4)
 
 @dataclass(frozen=True)
 class Setup:
-    """The options of a game: scenario, overrides, crisis mode, seed and who controls each state."""
+    """The options of a game: scenario, overrides, crisis mode, seed and who controls each state.
+
+    Their types are validated, because a save stores them and must open again.
+    """
 
     scenario: str
     seed: int = 1

@@ -21,9 +21,10 @@ from sim.game.core.monthly_samples import Sample
 from sim.game.core.setup import GameStart
 from sim.game.core.standings import Standings
 from sim.game.session import Game
-from sim.game.storage.contents import REVISION, join_content
+from sim.game.storage.contents import MOST_CHECKPOINTS, REVISION, join_content
 from sim.game.storage.layout_migration import VOCABULARIES, layout_of
 from sim.game.storage.ledger_codec import encode_ledger
+from sim.game.storage.save_file import SaveError
 from sim.rules.compiler.sources import rules_digest
 from sim.rules.world.law import CLAUSE
 from sim.scenario.models.cards import CardEntry
@@ -91,7 +92,7 @@ class Capture:
         first = self.courses[0].samples[0]
         columns = [(group, name, np.size(one)) for group in SAMPLE_GROUPS for name, one in getattr(first, group).items()]
         used = {entry["card"] for course in self.courses for entry in course.entries if "card" in entry}
-        index = {
+        index: dict[str, Any] = {
             "revision": REVISION,
             "layout": [table.model_dump() for table in layout_of(start.space)],
             "vocabularies": VOCABULARIES,
@@ -106,6 +107,8 @@ class Capture:
             "sample_columns": columns,
             "branches": [self._branch(course, columns, blocks) for course in self.courses],
         }
+        if sum(len(branch["checkpoints"]) for branch in index["branches"]) > MOST_CHECKPOINTS:
+            raise SaveError(f"the game was not saved: it has more than {MOST_CHECKPOINTS:,} checkpoints, the limit for a save")
         return join_content(index, blocks.blocks)
 
     def _branch(self, course: GameBranch, columns: list[tuple[str, str, int]], blocks: "_Blocks") -> dict[str, Any]:

@@ -135,9 +135,14 @@ def parse(data: bytes, name: str) -> SaveFile:
     if not head.startswith(MAGIC):
         raise SaveError(f"{name} is not a saved game of Article 4")
     written = head[len(MAGIC) :].decode("ascii", "replace")
+    if "\r" in written:
+        raise SaveError(f"{name} is damaged: its line ends were changed, as by a transfer in text mode; copy it again as binary")
+    if not written.isdigit():
+        raise _damaged(name, f"its format is {written!r}, which is no number")
     if written not in map(str, range(1, FORMAT + 1)):
-        shown = written if written.isdigit() else repr(written)
-        raise SaveError(f"{name} has save format {shown}; this version reads formats 1 to {FORMAT}: update Article 4 to open it")
+        raise SaveError(
+            f"{name} has save format {written}; this version reads formats 1 to {FORMAT}: update Article 4 to open it"
+        )
     if len(data) < len(head) + 9 + CHECK or hashlib.sha256(memoryview(data)[:-CHECK]).digest() != data[-CHECK:]:
         raise SaveError(f"{name} is damaged or cut off: its checksum does not match; load an earlier save")
     begin = len(head) + 9

@@ -74,14 +74,14 @@ class Header(Part):
     notes: dict[str, Any] = Field(default_factory=dict, description="data of the programs that played (`Game.notes`)")
 
 
-def header_from(data: dict[str, Any], name: str) -> Header:
-    """Validate the header data of the file `name`. Raises SaveError naming the first invalid field."""
+def header_from(data: dict[str, Any], name: str, verdict: str = "is damaged") -> Header:
+    """Validate the header data of the file `name`. Raises SaveError with the `verdict` and the first invalid field."""
     try:
         return Header.model_validate(data)
     except ValidationError as error:
         first = error.errors(include_url=False, include_input=False)[0]
         where = ".".join(map(str, first["loc"]))
-        raise SaveError(f"{name} is damaged: {where}: {first['msg'].lower()}") from None
+        raise SaveError(f"{name} {verdict}: {where}: {first['msg'].lower()}") from None
 
 
 def check_days(header: Header, first: int, last: int) -> None:

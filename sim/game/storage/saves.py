@@ -58,12 +58,20 @@ def save(game: Game | Capture, path: str | Path, title: str = "", number: int | 
         The path of the file.
 
     Raises:
-        SaveError: If writing fails. An older save of that name is then unchanged.
+        SaveError: If writing fails, or the file would not open again. An older save of that name is then unchanged.
     """
     path = Path(path)
     captured = game if isinstance(game, Capture) else capture(game)
     number = next_number(path.parent) if number is None else number
-    write_save(path, captured.header | {"title": title, "number": number}, captured.content())
+    header = captured.header | {"title": title, "number": number}
+    try:
+        for branch in header_from(header, path.name, "was not saved").branches:
+            branch.order_days()
+        write_save(path, header, captured.content())
+    except SaveError:
+        raise
+    except (ValueError, TypeError, RecursionError) as error:
+        raise SaveError(f"{path.name} was not saved: {error}; orders, notes and names must be JSON data") from None
     return path
 
 

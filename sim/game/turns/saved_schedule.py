@@ -5,7 +5,6 @@ from typing import Any, Literal, TypeVar
 from pydantic import BaseModel, ValidationError
 
 from sim.game.session import Game
-from sim.game.storage.save_file import SaveError
 from sim.game.turns.questions import PLAN, Turn
 from sim.game.turns.schedule import Schedule
 
@@ -27,14 +26,12 @@ class SavedSchedule(BaseModel):
     lost: list[tuple[Key, list[int]]]
 
 
-def read_note(game: Game, key: str, model: type[Model], name: str) -> Model | None:
-    """Return one of a game's notes, or None if it has none with this key. Raises SaveError, naming the file, if it is invalid."""
+def read_note(game: Game, key: str, model: type[Model]) -> Model | None:
+    """Return one of a game's notes, or None if it has none with this key, or a program has used the key for data of its own."""
     try:
-        return model.model_validate(game.notes[key]) if key in game.notes else None
-    except ValidationError as error:
-        first = error.errors(include_url=False, include_input=False)[0]
-        where = ".".join(map(str, ("notes", key, *first["loc"])))
-        raise SaveError(f"{name} is damaged: {where}: {first['msg'].lower()}; load an earlier save") from None
+        return model.model_validate(game.notes.get(key))
+    except ValidationError:
+        return None
 
 
 def note_schedule(schedule: Schedule) -> None:
@@ -51,9 +48,9 @@ def note_schedule(schedule: Schedule) -> None:
     schedule.game.notes[NOTE] = SavedSchedule(**memory).model_dump(mode="json")
 
 
-def restore_schedule(schedule: Schedule, name: str) -> None:
-    """Give a new schedule the memory in its game's notes, if there is any. Raises SaveError as `read_note` does."""
-    saved = read_note(schedule.game, NOTE, SavedSchedule, name)
+def restore_schedule(schedule: Schedule) -> None:
+    """Give a new schedule the memory in its game's notes, if there is any."""
+    saved = read_note(schedule.game, NOTE, SavedSchedule)
     if saved is not None:
         schedule.ask, schedule.closed, schedule.worth = frozenset(saved.ask), set(saved.closed), dict(saved.worth)
         fights = schedule.fights

@@ -115,7 +115,7 @@ class Table:
             SaveError: The file cannot be opened.
         """
         table = cls(saves.load(path), language=language)
-        restore_schedule(table.schedule, Path(path).name)
+        restore_schedule(table.schedule)
         if ask is not None:
             table.schedule.ask = Schedule(table.game, ask).ask
         return table
