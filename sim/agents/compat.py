@@ -122,7 +122,9 @@ def set_clock(model: Any, time: int) -> None:
             model._advance_time(float(time))
     finally:
         restart_clock(model, time)
-    model._advance_time(float(time))  # after the restart, because Mesa schedules the next step before it executes these
+    # After the restart, because Mesa schedules the next step before it executes these. Mesa 4 does not advance to the present.
+    while (event := _next_event(model)) is not None and event.time <= time:
+        model._event_list.pop_event().execute()
 
 
 def restart_clock(model: Any, time: int) -> None:

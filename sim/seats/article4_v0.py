@@ -7,7 +7,7 @@ from typing import Any
 
 from sim.utils.extras import require_extra
 
-require_extra("agents", "the PettingZoo environment", "pettingzoo", "gymnasium")
+require_extra("agents", "the PettingZoo environment, which is for Python up to 3.14,", "pettingzoo", "gymnasium")
 
 import pettingzoo  # noqa: E402
 from pettingzoo.utils.wrappers import OrderEnforcingWrapper  # noqa: E402

@@ -96,7 +96,7 @@ def test_the_table_of_dependencies_names_each_one_and_the_extras_are_told():
     rows = {re.sub(r" \(.*", "", name) for row in re.findall(r"^\| (.*?) \|", table, re.M) for name in row.split(", ")}
     needed = {re.split(r"[<>=\[]", entry)[0] for entry in project["dependencies"]}
     assert rows - {"Package", "---"} == needed
-    assert set(extras) == {"agents", "cluster", "figures", "viz", "docs", "test", "dev"}
+    assert set(extras) == {"agents", "mcp", "pandas", "cluster", "figures", "viz", "docs", "test", "dev"}
     assert set(re.findall(r"`(\w+)` \(", page[page.index("Extras:") :].split("\n\n")[0])) == set(extras)
     for entry in [*project["dependencies"], *(entry for extra in extras.values() for entry in extra)]:
         assert "<" in entry or entry.startswith("article4[") or entry.startswith("types-"), f"{entry} has no upper bound"
@@ -126,7 +126,7 @@ def test_every_package_that_is_imported_is_declared():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     extras = project["optional-dependencies"]
     always = provided(project["dependencies"])
-    somewhere = always | provided(entry for name in ("agents", "cluster", "figures") for entry in extras[name])
+    somewhere = always | provided(entry for name in ("agents", "mcp", "cluster", "figures") for entry in extras[name])
     somewhere |= {"pandas", "solara"}  # through `mesa` and `mesa[viz]`
     for path in (ROOT / "sim").rglob("*.py"):
         tree = ast.parse(path.read_text(encoding="utf-8"))

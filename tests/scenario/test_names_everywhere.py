@@ -12,7 +12,6 @@ from sim.model import AllianceModel, State
 from sim.scenario.load import examine_text
 from sim.scenario.merging.extends import read_text_with_parents
 from sim.scenario.merging.resolve import resolve
-from sim.seats import article4_v0
 from sim.seats.session import SeatError, SeatSession
 from sim.utils.countries.country_names import state_named
 from sim.utils.countries.state_lookup import state_id
@@ -112,7 +111,7 @@ def test_a_game_takes_names_and_stores_ids():
 
 
 def test_an_environment_calls_its_agents_by_id():
-    env = article4_v0.raw_env("tutorial", "Valden", "first-day")
+    env = pytest.importorskip("sim.seats.article4_v0").raw_env("tutorial", "Valden", "first-day")
     assert env.possible_agents == ["VAL"]
     env.reset(seed=1)
     assert env.observation_space("VAL").contains(env.observe("VAL"))

@@ -6,9 +6,7 @@ import sys
 from random import Random
 
 import numpy as np
-import pettingzoo
 import pytest
-from pettingzoo.test import api_test, render_test, seed_test
 
 from sim.game.storage import saves
 from sim.game.turns.council_descriptions import motion_numbers
@@ -16,8 +14,13 @@ from sim.game.turns.questions import KINDS, IllegalMove
 from sim.game.view.council import Council
 from sim.rules.orders.edits import Refusal
 from sim.rules.vocab import history
-from sim.seats import article4_v0
 from sim.seats.pages import MORE
+
+pettingzoo = pytest.importorskip("pettingzoo", reason="no release of PettingZoo allows Python 3.15")
+
+from pettingzoo.test import api_test, render_test, seed_test  # noqa: E402
+
+from sim.seats import article4_v0  # noqa: E402
 
 pytestmark = pytest.mark.extended
 

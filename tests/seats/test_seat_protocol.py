@@ -115,7 +115,7 @@ def test_a_reply_to_a_named_seat_never_shows_the_next_seats_question(tmp_path):
         (["no-such-world", "--jsonl"], 1, "no-such-world"),
         (["missing.article4", "--jsonl"], 1, "cannot read missing.article4"),
         (["missing.article4", "--jsonl", "--seed", "2"], 2, "a save has its own"),
-        (["real-timeline", "--mcp"], 1, '--mcp needs the package mcp: pip install ".[agents]" in a clone'),
+        (["real-timeline", "--mcp"], 1, '--mcp needs the package mcp: pip install ".[mcp]" in a clone'),
     ],
 )
 def test_a_wrong_command_line_gets_one_message_on_standard_error(arguments, code, message, tmp_path, capsys, monkeypatch):

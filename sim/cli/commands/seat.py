@@ -57,7 +57,7 @@ def command(
     from sim.utils.extras import require_extra
 
     try:
-        require_extra("agents", "--mcp", *(["mcp"] if mcp else []))
+        require_extra("mcp", "--mcp", *(["mcp"] if mcp else []))
     except ModuleNotFoundError as error:
         print_notice(f"error: {error}")
         return FAULT

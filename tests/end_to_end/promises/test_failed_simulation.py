@@ -14,7 +14,7 @@ from sim.game.turns.table import Table
 from sim.rules.engine.pool_growth import POOLS
 from sim.rules.vocab import kinds
 from sim.scenario.models.schema import Capacity
-from sim.seats import article4_v0, json_lines
+from sim.seats import json_lines
 from sim.seats.benchmark.agents import Agent
 from sim.seats.benchmark.errors import AgentError, BenchmarkError
 from sim.seats.benchmark.games import Task, play
@@ -113,6 +113,7 @@ def test_commands_report_the_failure_of_a_save(failed, tmp_path, capsys, monkeyp
 
 
 def test_the_environment_truncates_every_seat_without_a_reward():
+    article4_v0 = pytest.importorskip("sim.seats.article4_v0")
     env = article4_v0.env(world=WORLD, seats=(SEAT, "BRE"), bookmark=BOOKMARK, ask=ASK, initiatives=False, render_mode="ansi")
     env.reset(seed=1)
     ends = {}
