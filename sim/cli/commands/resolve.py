@@ -70,7 +70,8 @@ def derived_comments(resolved: "Resolved", name: str) -> Iterator[str]:
         yield f"# Derived for {'.'.join(map(str, holder)) or 'the scenario'}:\n"
         for path in paths:
             yield f"#   {path[-1]}:{shown(written.value(path))}, from {written.derived[path]}\n"
-        crisis = CrisisEffect.model_validate(written.value(holder)) if (*holder[:1], *holder[-1:]) == ("events", "crisis") else None
+        is_crisis = (*holder[:1], *holder[-1:]) == ("events", "crisis")
+        crisis = CrisisEffect.model_validate(written.value(holder)) if is_crisis else None
         if crisis is not None and not crisis.places and crisis.kind not in ("trafficking", "disaster", "pressure"):
             places = ", ".join(site.id for site in sites_of(loaded.scenario, crisis))
             yield f"#   places: {places}, from its kind and the towns of {crisis.country or crisis.target}\n"

@@ -14,8 +14,8 @@ from sim.scenario.reader.discovery import find
 def aligning_overrides(worlds: Sequence[tuple[str, Sequence[str]]]) -> list[list[str]]:
     """Return, for each scenario with its overrides, the further overrides that give it the others' period and neighbours.
 
-    A scenario whose file has no `start` gets the others', unless events of its author would then be in the past. A parent runs on to the
-    last day of its longest variant. A neighbour that only others name enters with its shipped values.
+    A scenario whose file has no `start` gets the others', unless events of its author would then be in the past. A parent runs on
+    to the last day of its longest variant. A neighbour that only others name enters with its shipped values.
 
     Raises:
         ScenarioError: A scenario or one of its own overrides is invalid.
