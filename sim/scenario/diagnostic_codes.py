@@ -37,6 +37,9 @@ REFUSED = (
         "an inherited rule overrides `votes.default`, or an inherited event the date of a base",
         "write the rule for that matter too, or change the event",
     ),
+    CodeInfo("impossible-birth", "meaning", "a ruler takes office before birth, or aged over 120", "write the year of birth"),
+    CodeInfo("unclear-question-time", "meaning", "a question about a war, a crisis or troops does not say when", "add `at`"),
+    CodeInfo("no-main-fight", "meaning", "a question reads the main fight, and the scenario adds none", "ask about `outcome`"),
     CodeInfo("overlapping-borders", "meaning", "two regions of `map.borders` take the same land", "redraw one of them"),
     CodeInfo("nothing-to-change", "syntax", "a partial card, goal, seat or bookmark is not inherited", "correct its id"),
     CodeInfo("not-a-file", "syntax", "the path is a folder or device, not a file", "name a file"),
@@ -330,12 +333,6 @@ REFUSED = (
 ANSWERED = (
     CodeInfo("foreign-column", "syntax", "a feature's `owner` or `within` is no id, and is ignored", "correct or rename it"),
     CodeInfo(
-        "past-rerun",
-        "meaning",
-        "a what-if about the time after the record has no `start`, so every run simulates the recorded years again",
-        "write the day after the record as `start`, or an early `start` to keep the rerun",
-    ),
-    CodeInfo(
         "change-undone",
         "meaning",
         "the scenario that is extended undoes a change of a membership, a clause, a base or a piece of land",
@@ -473,7 +470,6 @@ ADVISED = (
     ),
     CodeInfo("stale-reference", "meaning", "the scenario has changed since its reference was written", "write `reference: own`"),
     CodeInfo("repeated-neighbour", "meaning", "a neighbour is listed twice", "keep one"),
-    CodeInfo("small-pool", "meaning", "a pool is too small for one vote of the council", "increase it under `capacity`"),
     CodeInfo(
         "not-playable",
         "meaning",
@@ -613,7 +609,7 @@ ADVISED = (
     CodeInfo("card-never-seen", "dynamic", "the card came in none of the games played", "review its trigger and its `if`"),
     CodeInfo("goal-always-won", "dynamic", "every player won the goal, even an idle one", "make it harder, or threaten it"),
     CodeInfo("goal-never-won", "dynamic", "no player won the goal", "make it easier, or add an answer that leads to it"),
-    CodeInfo("run-failed", "dynamic", "a run failed with an error", "increase the pool size under `capacity`, or report it"),
+    CodeInfo("run-failed", "dynamic", "a run failed with an error", "follow the hint, or report it"),
 )
 """No answer is wrong for them, so only `article4 check` reports them."""
 REFUSE, ANSWER, ADVISE = "refuse", "answer", "advise"

@@ -65,10 +65,6 @@ def check_capacity(review: ValidationContext) -> None:
     if capacity.rulings <= capacity.proposals:
         message = f"must be greater than proposals ({capacity.proposals}): all of them may be ruled on in one day"
         review.error("capacity", (*path, "rulings"), message)
-    council = max((len(review.members(one)) for one in review.scenario.organisations.values()), default=0)
-    if capacity.decisions < 2 * council:
-        message = f"{capacity.decisions} decisions are too few for a council of {council}: one motion asks every member"
-        review.warn("small-pool", (*path, "decisions"), message)
     needed = bytes_needed(review.scenario)
     if needed > MAX_BYTES:
         message = f"the world state would need {needed // 1000000} MB; the limit is {MAX_BYTES // 1000000} MB"
