@@ -12,6 +12,7 @@ from pydantic import BeforeValidator, Field, WithJsonSchema, model_validator
 from sim.rules.vocab import goals, kinds
 from sim.rules.vocab.cards import LEVELS
 from sim.scenario.models.common import Day, Identifier, Positive, Strict, Text, day_or_word
+from sim.utils.language.translation import ENGLISH, translate
 
 if TYPE_CHECKING:
     Level = str
@@ -134,12 +135,16 @@ class QuestionEntry(Strict):
         words = rf"\b((at|in|by) the end|last day|still|remains?|continues?|(drags|goes) on|ends|is over|in {last.year})\b"
         return any(re.search(words, title, re.IGNORECASE) for title in self.title.values())
 
-    def time_note(self, last: date) -> str:
+    def time_note(self, last: date, language: str = ENGLISH) -> str:
         """Return what an answer adds to the title, to say when the statement is true."""
         if self.when is None or (self.when == END and self.speaks_of_end(last)):
             return ""
-        notes = {END: "on the last day", EVER: "at some time", ALWAYS: "throughout"}
-        return f" ({notes.get(str(self.when), f'on {self.when}')})"
+        notes = {
+            END: translate("on the last day", language, context="question"),
+            EVER: translate("at some time", language, context="question"),
+            ALWAYS: translate("throughout", language, context="question"),
+        }
+        return f" ({notes.get(str(self.when)) or translate('on {day}', language, context='question', day=str(self.when))})"
 
 
 class WatchEntry(Strict):

@@ -84,7 +84,8 @@ class Wording:
             if (entry := getattr(scenario, section).get(name)) is not None:
                 if section in ("states", "organisations"):
                     return names.words(section, name)
-                return in_language(getattr(entry, "plain_title", None) or entry.title or {ENGLISH: english}, self.language)
+                title = in_language(getattr(entry, "plain_title", None) or entry.title or {ENGLISH: english}, self.language)
+                return title + entry.time_note(scenario.span.last, self.language) if section == "questions" else title
         return with_article(english) if section == "states" else english
 
     def scenario(self, english: str) -> str:
