@@ -122,7 +122,7 @@ def _within_reach(parent: str) -> tuple[str, dict[Path, Path], "Scenario"]:
         raise ScenarioError(examined.faults)
     folder = Path(examined.loaded.scenario.id)
     copies = {folder / place: path for place, path in texts_of(examined, main).items()}
-    return str(folder if main.name == MAIN_FILE else folder / main.name), copies, examined.loaded.scenario
+    return (folder / main.name).as_posix(), copies, examined.loaded.scenario
 
 
 def _template(name: str) -> str:

@@ -292,7 +292,7 @@ def examine_text(text: str, name: str = "scenario", overrides: Iterable[str] = (
 def _sound(examined: ExaminedScenario) -> LoadedScenario:
     """Return the loaded scenario, or raise ScenarioError with the diagnostics."""
     if examined.loaded is None:
-        raise ScenarioError(examined.faults)
+        raise ScenarioError(without_ignored(examined.faults, examined.documents()))
     return examined.loaded
 
 

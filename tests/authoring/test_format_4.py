@@ -118,9 +118,9 @@ def test_an_old_path_still_sets_its_value(old):
 def test_an_old_key_in_a_new_file_works_with_a_warning_that_upgrade_removes(old):
     path = mod(old, "events: {riot: {requires: year > 2005}}")
     assert load(path).scenario.events["riot"].requires == "year > 2005"
-    assert [one.place.line for one in load(path).warnings if one.key == "renamed-key"] == [5]
+    assert [one.place.line for one in examine(path).faults if one.key == "renamed-key"] == [5]
     write_all(upgraded(str(path)))
-    assert "renamed-key" not in {one.key for one in load(path).warnings}
+    assert "renamed-key" not in {one.key for one in examine(path).faults}
 
 
 def test_both_names_of_a_key_are_one_error(old):

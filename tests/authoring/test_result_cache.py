@@ -118,10 +118,9 @@ def test_a_stored_scenario_still_measures_its_reference(checked):
         ("mod/scenario.yaml", MOD.replace("A mod", "B mod")),
         ("mod/more.yaml", "states: {BET: {stability: 0.9}}\n"),
         ("home/scenarios/base.yaml", base(200000000)),
-        ("mod/base.yaml", base(300000000)),
         ("mod/translations/de.po", 'msgid "A mod"\nmsgstr "Ein Mod"\n'),
     ],
-    ids=["main file", "included file", "parent", "nearer parent", "new catalogue"],
+    ids=["main file", "included file", "parent", "new catalogue"],
 )
 def test_a_change_is_noticed_even_with_the_same_size_and_time(mod, name, text):
     before = load(mod).scenario
@@ -156,6 +155,12 @@ def test_a_second_installed_parent_is_noticed(mod):
     load(mod)
     write("home/scenarios/copy.yaml", base(1))
     assert [fault.key for fault in examine(mod).faults] == ["ambiguous-scenario"]
+
+
+def test_a_nearer_parent_is_noticed(mod):
+    load(mod)
+    write("mod/base.yaml", base(300000000))
+    assert "ambiguous-name" in {fault.key for fault in examine(mod).refusals}
 
 
 def test_check_notices_a_file_that_is_not_included(mod, capsys):
@@ -193,18 +198,17 @@ def test_other_interface_texts_or_libraries_have_their_own_entries(mod, checked,
 
 @pytest.mark.parametrize("command", ["run", "explain", "check"])
 def test_a_repeated_command_prints_the_same_warnings_without_checking(command, checked, capsys):
-    write("mine.yaml", MINIMAL.read_text(encoding="utf-8"))
-    write("mine.de.po", '#, fuzzy\nmsgid "Alfa"\nmsgstr "Alpha"\n')
+    write("mine.yaml", MINIMAL.read_text(encoding="utf-8").replace("affinity(BET, GAM) < 0", "stability(BET) < -1"))
     arguments = (command, "mine.yaml", "--set", "organisations.PACT.charter.council.aid.rule=simple_majority")
     first = output(capsys, *arguments)
-    assert first[0] == 0 and "fuzzy-translation" in first[1] + first[2] and "deprecated" in first[2]
+    assert first[0] == 0 and "event-cannot-fire" in first[1] + first[2] and "deprecated" in first[2]
     assert output(capsys, *arguments) == first and len(checked) == 1
 
 
 def test_a_stored_start_is_the_built_one_and_a_copy_of_its_own():
     built = build(load(MINIMAL), crises="both")
     for _ in range(2):
-        start = start_for_runs(str(MINIMAL), (), "both", 0, True)
+        start = start_for_runs(str(MINIMAL), (), "both", 0)
         assert (start.digest, start.space.digest()) == (built.digest, built.space.digest())
         assert start.setting_buffer.tobytes() == built.setting_buffer.tobytes()
         start.space.buffer[:] = 0
@@ -242,7 +246,7 @@ sys.addaudithook(lambda event, arguments: event == "open" and isinstance(argumen
 from sim.authoring.checks.check import report
 from sim.scenario.start_cache import start_for_runs
 report(sys.argv[1])
-start_for_runs(sys.argv[1], (), "scripted", 0, True)
+start_for_runs(sys.argv[1], (), "scripted", 0)
 """
 
 

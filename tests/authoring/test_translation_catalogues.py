@@ -16,7 +16,7 @@ from sim.game.session import Game
 from sim.game.storage import saves
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load, load_text
+from sim.scenario.load import examine, load, load_text
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.models.translations import find_texts, remove_translations
 from sim.scenario.reader.languages import is_by_language
@@ -165,9 +165,9 @@ def test_an_unusable_entry_is_reported_and_the_others_are_used(tmp_path, entry, 
     assert (scenario.title["de"], scenario.events["north"].title) == ("Der Pakt", {"en": "Nordia feasts"})
 
 
-def test_loading_warns_of_a_few_entries_and_check_of_all(tmp_path):
+def test_check_reports_every_bad_entry_and_a_run_none(tmp_path):
     write(tmp_path, catalogue={f"{{it}} {number}": "Nichts" for number in range(5)})
-    assert (sum(fault.key == "bad-translation" for fault in load(tmp_path).warnings), len(about_catalogues(tmp_path))) == (3, 5)
+    assert "bad-translation" not in {fault.key for fault in load(tmp_path).warnings} and len(about_catalogues(tmp_path)) == 5
 
 
 def test_a_translation_that_does_not_fit_its_card_is_left_out(tmp_path):
@@ -175,7 +175,7 @@ def test_a_translation_that_does_not_fit_its_card_is_left_out(tmp_path):
     mod = write(tmp_path, "format: 3\nid: mod\ntitle: Mod\nextends: tutorial\n", {title["en"]: "x" * 41})
     loaded = load(mod)
     assert next(iter(loaded.scenario.cards.values())).title == title
-    assert "room for 40" in loaded.warnings[0].message
+    assert "room for 40" in examine(mod).faults[0].message
 
 
 @pytest.mark.parametrize("content", [b"", b"\x89PNG\r\n", b"The Pact;Der Pakt\n", po({"The Pact": "Bündnis"}).encode("cp1252")])

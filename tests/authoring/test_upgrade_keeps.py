@@ -173,7 +173,7 @@ def test_every_comment_stays_and_every_anchor_stays_or_is_reported(tmp_path, nam
             {"latitude: 50,": "latitude: &north 50,", "latitude: 50}": "latitude: *north}"},
             ["[30, &north 50]", "[35, *north]"],
         ),
-        ("3", {"format: 3": "format: &three 3", "heat: 3": "heat: *three"}, ["format: &three 8", "difficulty: hard"]),
+        ("3", {"format: 3": "format: &three 3", "heat: 3": "heat: *three"}, ["format: &three 9", "difficulty: hard"]),
         ("3", {"when: year > 1999": "when: >- # why\n      year > 1999"}, ["    # why\n    if: "]),
     ],
 )

@@ -8,7 +8,7 @@ import yaml
 from game.cards.card_world import card, write_world
 
 from sim.authoring.upgrade import upgraded, write_all
-from sim.scenario.load import load
+from sim.scenario.load import examine, load
 
 
 def guards(path):
@@ -48,5 +48,5 @@ def test_an_old_mod_changes_only_its_part_of_an_upgraded_guard(tmp_path, change,
 
 
 def test_format_4_is_told_what_to_write(tmp_path):
-    warnings = load(write_world(tmp_path, {"a": card(past={"lost": True})})).warnings
+    warnings = examine(write_world(tmp_path, {"a": card(past={"lost": True})})).faults
     assert any("`if: defeated(me)`" in str(one.suggestion) for one in warnings)

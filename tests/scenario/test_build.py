@@ -355,7 +355,7 @@ def test_names_lead_there_and_back(six):
 def test_adding_a_state_shifts_nobodys_number():
     text = (WORLDS / "six.yaml").read_text(encoding="utf-8")
     entry = '  AAA:\n    name: {en: "A"}\n    capital: {name: "A", latitude: 1, longitude: 1}\n'
-    entry += "    population: 1\n    gdp: 1\n    active_military: 1\n"
+    entry += "    population: 1000000\n    gdp: 1000000000\n    active_military: 1000\n"
     more = build(load_text(text.replace("states:\n", f"states:\n{entry}", 1)))
     fewer = build(load_text(text))
     assert list(more.space.world.states["number"][1:]) == list(fewer.space.world.states["number"])

@@ -10,8 +10,9 @@ from typing import get_args
 import pytest
 
 from sim.rules.world.rng import hash_id
+from sim.scenario.diagnostic_codes import ADVISE, ANSWER, CLASS_OF, REFUSE
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import examine, load, load_text
+from sim.scenario.load import examine, examine_text, load, load_text
 from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.introspection import SCENARIO, Shape
 from sim.scenario.models.schema import Scenario
@@ -73,6 +74,7 @@ CAMPAIGN_ERRORS = (
     ("too-large", changed("pairs:", f"indicators:\n{MANY_INDICATORS}pairs:")),
     ("unknown-variable", changed("pairs:", f"clauses:\n  dues: {DUES}\npairs:")),
     ("unknown-event", changed("pairs:", "office_risks:\n  coup: {state: ALF, title: a coup, event: putsch}\npairs:")),
+    ("impossible-birth", changed("democracy: 0.6", "democracy: 0.6\n    government: {leader: Ivan Petrov, born: 2040}")),
     ("outside-record", changed("pairs:", "start: 1900-01-01\npairs:")),
     ("unknown-name", changed("pairs:", "choices: {raid: go}\npairs:")),
 )
@@ -125,14 +127,15 @@ WARNED = (
     ("repeated-neighbour", changed("neighbours: [ALF, GAM]", "neighbours: [ALF, GAM, ALF]")),
     ("neutral-member", changed("stability: 0.5\n", "stability: 0.5\n    neutral: true\n")),
     ("no-units", changed(MINIMAL[MINIMAL.index("units:") : MINIMAL.index("bases:")], "")),
+    ("no-ladder", changed(MINIMAL[MINIMAL.index("      ladder:") : MINIMAL.index("      votes:")], "")),
+    ("veto-of-outsider", changed("{rule: consensus, quorum: 0.66}", "{rule: majority, veto: [GAM]}")),
     ("unit-of-outsider", changed("organisation: PACT, owner: BET", "organisation: PACT, owner: GAM")),
     ("no-arbiter", changed("in_case_of:\n", "in_case_of:\n        abroad: {may: mission, needs: mandate}\n")),
-    ("outside-span", changed("severity: 1.5", "since: 2010-01-01, severity: 1.5")),
+    ("beyond-span", changed("severity: 1.5", "since: 2010-01-01, severity: 1.5")),
     ("no-aggressor", changed("kind: border_clash, target: BET, aggressor: GAM,", "kind: border_clash, target: BET,")),
-    ("stray-key", changed("at: 2000-10-01", "at: 2000-10-01\n    decider: GAM")),
-    ("stray-key", changed("at: 2000-10-01", "at: 2000-10-01\n    cooldown: 30")),
+    ("conflicting-key", changed("at: 2000-10-01", "at: 2000-10-01\n    decider: GAM")),
+    ("conflicting-key", changed("at: 2000-10-01", "at: 2000-10-01\n    cooldown: 30")),
     ("no-disputes", changed(MINIMAL[MINIMAL.index("disputes:") : MINIMAL.index("organisations:")], CLASHES)),
-    ("capacity", MINIMAL + "capacity: {decisions: 16}\n"),
     ("no-term", changed("needs: request\n", "needs: request\n      term: {renewed_by: signature}\n")),
     ("bad-conditioned", LIVING + "patrons: [ALF, DEL]\n"),
     ("bad-conditioned", changed("at: 2000-10-01", "at: 2000-10-01\n    explains: {stability: [DEL]}", LIVING)),
@@ -159,18 +162,17 @@ def test_a_unit_may_wait_for_the_seat_of_its_owner(asked):
 
 
 @pytest.mark.parametrize(("key", "text"), WARNED, ids=lambda one: one if "\n" not in one else "")
-def test_a_doubtful_scenario_is_loaded_with_a_warning(key, text):
-    if key == "capacity":
-        text = many_members(text)
-    faults = faults_of(text)
-    assert key in {fault.key for fault in faults}, faults
-    assert {fault.severity for fault in faults} == {"warning"}
+def test_a_doubtful_scenario_can_be_built_and_is_treated_by_its_class(key, text):
+    examined = examine_text(text)
+    assert examined.loaded is not None and key in {fault.key for fault in examined.faults}
+    severity = {REFUSE: {"error"}, ANSWER: {"warning"}, ADVISE: set()}[CLASS_OF[key]]
+    assert {fault.severity for fault in faults_of(text) if fault.key == key} == severity
 
 
 def many_members(text: str) -> str:
     """The scenario with twelve more states in its alliance."""
     entry = '  N{0}:\n    name: {{en: "N{0}"}}\n    capital: {{name: "N", latitude: 1, longitude: {0}}}\n'
-    entry += "    population: 1\n    gdp: 1\n    active_military: 1\n"
+    entry += "    population: 1000000\n    gdp: 1000000000\n    active_military: 1000\n"
     states = "".join(entry.format(number) for number in range(12))
     seats = "".join(f"      N{number}: {{}}\n" for number in range(12))
     return text.replace("\npairs:\n", f"\n{states}\npairs:\n").replace("    members:\n", f"    members:\n{seats}", 1)

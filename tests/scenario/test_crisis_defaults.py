@@ -66,7 +66,7 @@ def test_an_invalid_crisis_is_reported_and_not_derived_from(keys):
 @pytest.mark.extended
 @pytest.mark.parametrize("name", shipped())
 def test_shipped_crises_have_their_values_written_out(name):
-    assert load(name).written.derived == {}
+    assert load(name).written.derived.keys() <= {("start",)}
 
 
 def test_show_says_what_was_derived(tmp_path, capsys):

@@ -20,6 +20,7 @@ pytestmark = pytest.mark.extended
 WORLDS = Path(__file__).resolve().parents[1] / "worlds"
 BASE = (WORLDS / "minimal.yaml").read_text(encoding="utf-8")
 RAIN = "events: {rain: {at: 2000-01-02, do: [{leader: {state: BET}}]}}\n"
+NEW_FIRST_DAY = "  # article4: ignore[past-dropped] history begins later\n"
 HEAD = "format: 2\nid: changed\ntitle: Changed\n"
 
 
@@ -176,7 +177,8 @@ def test_where_a_value_came_from(world):
 
 
 def test_a_text_extends_what_is_shipped():
-    text = "extends: real-timeline\nspan: {from: 2009-01-01, to: 2011-12-31}\norganisations: {CSTO: {next_renewal: 2014-01-01}}\n"
+    text = "extends: real-timeline\norganisations: {CSTO: {next_renewal: 2014-01-01}}\n"
+    text += f"span: {{from: 2009-01-01, to: 2011-12-31}}{NEW_FIRST_DAY}"
     asked = "".join(f", states.{name}.objectives" for name in ("RUS", "ARM", "KAZ", "KGZ", "BLR", "TJK"))
     loaded = load_text(HEAD + text + f"remove: [events, measures, expect{asked}]\n")
     assert loaded.scenario.id == "changed" and "KGZ" in loaded.scenario.states and not loaded.scenario.events
@@ -186,10 +188,10 @@ def test_a_text_extends_what_is_shipped():
 def test_a_narrower_span_leaves_out_the_dated_events_outside_it(world):
     after = "events: {later: {after: raid, do: [{leader: {state: BET}}]}}\n"
     world(HEAD.replace("changed", "middle") + "extends: base\n" + after, "middle.yaml")
-    found = child(world, "extends: middle\nspan: {from: 2000-09-01, to: 2001-04-01}\n")
+    found = child(world, "extends: middle\nspan: {from: 2000-09-01, to: 2001-04-01}" + NEW_FIRST_DAY)
     assert list(found.events) == ["riots", "elections"]
     with pytest.raises(ScenarioError, match="is outside the span"):
-        child(world, f"extends: base\nspan: {{from: 2000-09-01, to: 2001-04-01}}\n{RAIN}")
+        child(world, f"extends: base\nspan: {{from: 2000-09-01, to: 2001-04-01}}{NEW_FIRST_DAY}{RAIN}")
 
 
 STORY = """
@@ -215,7 +217,7 @@ def test_what_only_asks_about_what_is_left_out_goes_with_it(world):
     world(HEAD.replace("changed", "middle") + "extends: base\n" + STORY, "middle.yaml")
     found = child(world, "extends: middle\nremove: [events.raid]\n")
     assert list(found.measures) == ["held"] and list(found.expect) == ["firm"]
-    narrow = child(world, "extends: middle\nspan: {from: 2000-12-01, to: 2001-12-31}\n")
+    narrow = child(world, "extends: middle\nspan: {from: 2000-12-01, to: 2001-12-31}" + NEW_FIRST_DAY)
     assert not narrow.measures and list(narrow.expect) == ["firm"]
 
 
@@ -254,10 +256,11 @@ def test_an_inherited_date_outside_a_span_of_its_own_is_a_fault_of_that_span(wor
     renewal = "organisations: {PACT: {next_renewal: 2000-06-01, charter: {term: {years: 2}}}}\n"
     world(HEAD.replace("changed", "middle") + "extends: base\n" + renewal, "middle.yaml")
     with pytest.raises(ScenarioError) as refused:
-        child(world, "extends: middle\nspan: {from: 2000-09-01, to: 2001-12-31}\n")
+        child(world, "extends: middle\nspan: {from: 2000-09-01, to: 2001-12-31}" + NEW_FIRST_DAY)
     (fault,) = refused.value.faults
     assert (fault.key, fault.place.line) == ("outside-span", 5) and "middle.yaml line 5" in fault.message
-    child(world, "extends: middle\nspan: {from: 2000-09-01, to: 2001-12-31}\norganisations: {PACT: {next_renewal: null}}\n")
+    remedy = "organisations: {PACT: {next_renewal: null}}\n"
+    child(world, "extends: middle\nspan: {from: 2000-09-01, to: 2001-12-31}" + NEW_FIRST_DAY + remedy)
 
 
 def test_what_is_removed_without_its_section_is_found(world):

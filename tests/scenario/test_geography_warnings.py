@@ -1,14 +1,12 @@
-"""Impossible geography and skipped entries are reported while loading, and so by every command that runs a scenario."""
+"""Loading refuses impossible geography and entries that it would skip, and so does every command that runs a scenario."""
 
 import pytest
 
 from sim.authoring.checks.check import report_text
-from sim.cli.launch import show_warnings
 from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.scenario.load import examine_text, load, load_text
 from sim.scenario.models.battlefields import sites_of
 from sim.scenario.models.fronts import Country
-from sim.scenario.skipped_entries import skipped_entries
 
 pytestmark = pytest.mark.extended
 
@@ -44,12 +42,10 @@ WARNINGS = [
 
 
 @pytest.mark.parametrize(("lines", "code", "cause", "remedy"), WARNINGS)
-def test_loading_warns_once_with_line_cause_and_remedy(lines, code, cause, remedy):
-    loaded = load_text(HEAD + lines, "mine.yaml")
-    (warning,) = loaded.warnings
-    assert (warning.key, *warning.place[:2]) == (code, "mine.yaml", 4)
-    assert cause in warning.message and remedy in warning.suggestion
-    assert len(skipped_entries(loaded)) == code.startswith("unus")
+def test_loading_refuses_once_with_line_cause_and_remedy(lines, code, cause, remedy):
+    (fault,) = examine_text(HEAD + lines, "mine.yaml").refusals
+    assert (fault.key, *fault.place[:2]) == (code, "mine.yaml", 4)
+    assert cause in fault.message and remedy in fault.suggestion
 
 
 @pytest.mark.parametrize(
@@ -74,13 +70,7 @@ def test_an_error_has_the_remedy_that_works(lines, remedy):
     assert remedy in faults_of(lines)[0].render()
 
 
-def test_a_skipped_entry_is_a_plain_sentence_unless_the_author_ignores_it(tmp_path, capsys):
-    (file := tmp_path / "mine.yaml").write_text(HEAD + axis("Zharkent, koktal"), encoding="utf-8")
-    assert skipped_entries(load(file)) == [
-        'KAZ has no town "Zharkent", so the axis from CHN into KAZ skips it; write ids, not names: `via: [zharkent, koktal]`.'
-    ]
-    show_warnings(str(file))
-    assert "mine.yaml:4:" in capsys.readouterr().err
+def test_an_entry_is_skipped_if_the_author_ignores_it():
     assert not load_text(f"{HEAD}# article4: ignore[unusable-approach] for later\n{axis('Zharkent, koktal')}").warnings
 
 
@@ -98,9 +88,8 @@ def test_the_towns_behind_a_removed_one_stay_as_far_from_the_border():
 
 
 @pytest.mark.parametrize("name", ["real-timeline", "siberia", "union-1996"])
-def test_the_copy_of_a_shipped_scenario_draws_no_warning_about_geography(name):
-    copy = load_text(flat_scenario(load(name)).decode())
-    assert {warning.key for warning in copy.warnings} <= {"outside-span"} and not skipped_entries(copy)
+def test_the_copy_of_a_shipped_scenario_is_not_refused_for_its_geography(name):
+    assert examine_text(flat_scenario(load(name)).decode()).refusals == ()
 
 
 def test_only_the_full_check_has_the_note_on_later_bookmarks():

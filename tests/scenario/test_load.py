@@ -329,9 +329,8 @@ def test_words_that_a_run_does_not_read_leave_the_digest_as_it_is(world):
         document |= load(world).scenario.model_dump(mode="json", by_alias=True, exclude_unset=True, include={"bookmarks"})
     for state in other["states"].values():
         state |= {"playable": True, "difficulty": "hard"}
-    for name, state in plain["states"].items():  # `former_capitals` refers to a capital by its name, and a front reads it
-        if state["capital"]["name"]["en"] in plain.get("map", {}).get("former_capitals", {}):
-            other["states"][name]["capital"] = state["capital"]
+    for name, state in plain["states"].items():  # conditions and `former_capitals` refer to a capital by its English name
+        other["states"][name]["capital"]["name"]["en"] = state["capital"]["name"]["en"]
     other["map"] = plain.get("map", {}) | {"longitude": 12.0, "latitude": 34.0}
     assert other["title"] != plain["title"]
     assert digest_of(json.dumps(other)) == digest_of(json.dumps(plain)) == build(load(world)).digest

@@ -18,8 +18,10 @@ title: An old scenario
 span: {from: 2000-01-01, to: 2003-01-01}
 focus: PACT
 states:
-  AAA: {name: A, population: 10, gdp: 50, active_military: 50000, capital: {name: Aa, latitude: 50, longitude: 40}}
-  BBB: {name: B, population: 5, gdp: 20, active_military: 20000, capital: {name: Bb, latitude: 51, longitude: 42}}
+  AAA: {name: A, population: 10000000, gdp: 50000000000, active_military: 50000,
+    capital: {name: Aa, latitude: 50, longitude: 40}}
+  BBB: {name: B, population: 5000000, gdp: 20000000000, active_military: 20000,
+    capital: {name: Bb, latitude: 51, longitude: 42}}
 organisations:
   PACT:
     name: The Pact
@@ -115,9 +117,8 @@ def test_breaches_to_expel_is_reported_for_a_parent_and_by_the_upgrade_that_remo
 
 
 def test_a_retired_parameter_is_ignored_with_a_warning():
-    for loaded in (load_text(OLD + "parameters: {ally_weight: 2}\n"), load_text(OLD, overrides=["parameters.ally_weight=2"])):
-        assert [warning.key for warning in loaded.warnings] == ["retired-parameter"]
-        assert loaded.scenario.parameters == {}
+    loaded = load_text(OLD + "parameters: {ally_weight: 2}\n")
+    assert [warning.key for warning in loaded.warnings] == ["retired-parameter"] and loaded.scenario.parameters == {}
 
 
 @pytest.mark.parametrize(

@@ -48,8 +48,7 @@ def test_remove_accepts_an_old_path_in_a_file_of_the_current_format():
     assert "aid" not in load_text(text).scenario.organisations["COMPACT"].charter.votes
 
 
-def test_vary_accepts_a_path_and_skips_a_retired_parameter():
-    with pytest.warns(DeprecationWarning, match="war_attrition"):
-        assert parse_factors(["war_attrition=0..1", "parameters.vote_habit"]) == parse_factors(["vote_habit"])
+def test_vary_accepts_a_path_and_refuses_a_retired_parameter():
+    assert parse_factors(["parameters.vote_habit"]) == parse_factors(["vote_habit"])
     with pytest.raises(ValueError, match="war_attrition is retired"):
-        parse_factors(["war_attrition"])
+        parse_factors(["war_attrition=0..1", "vote_habit"])

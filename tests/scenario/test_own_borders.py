@@ -143,7 +143,7 @@ def test_a_bad_feature_is_reported_at_its_line(tmp_path, second, key, words):
 def test_outlines_are_repaired_with_a_warning_only_where_the_repair_is_a_guess(tmp_path):
     inlet = [[16, 51], [20, 51], [20, 53], [18.00002, 53], [18.00002, 52], [18.00001, 52], [18.00001, 53], [16, 53]]
     write(tmp_path, feature(inlet, id="DDR"), feature([[6, 49], [9, 52], [9, 49], [6, 52]], id="BOW", within="DEU"))
-    (warning,) = load(tmp_path).warnings
+    (warning,) = examine(tmp_path).faults
     assert "self-intersection at 7.5 50.5" in warning.message and warning.place.line == 3
     assert owners_at(tmp_path, POZNAN, BONN, (8.8, 50.5)) == ["DDR", "BOW", "BOW"]
 
@@ -243,7 +243,7 @@ def test_a_former_name_goes_to_the_former_state():
     ("one", "words"),
     [
         (feature(COARSE_EAST, NAME="Gaul"), "the file has Gaul"),
-        (feature(COARSE_EAST, NAME="GDR"), "different years"),
+        (feature(COARSE_EAST, NAME="GDR"), "repeated-outline"),
         (feature(box(1e6, 6e6, 2e6, 7e6), NAME="GDR"), "WGS 84"),
         ({"properties": {"NAME": "GDR"}, "geometry": {"type": "LineString"}}, "no polygons"),
     ],

@@ -51,7 +51,7 @@ REFUSED = {
 ANSWERED = {
     "attack-not-delivered": ("at most", WAR.replace("AFG", "JPN").replace("TJK", "RUS")),
     "retired-parameter": ("will_halted", WAR + "parameters: {will_halted: 0.01}\n"),
-    "change-unread": ("cannot affect a run", event("do: [shift: {orientation: RUS, by: 1}]")),
+    "change-unread": ("cannot affect a run", event("do: [shift: {lift: TJK, by: 0.5}]")),
 }
 
 
@@ -85,6 +85,7 @@ def test_a_pass_that_loading_leaves_out_finds_only_advice(one):
             value = one.__globals__.get(node.id) if isinstance(node, ast.Name) else getattr(node, "value", None)
             words |= {value} if isinstance(value, str) else set()
             reached += [node.id] if isinstance(node, ast.Name) and node.id in definitions and node.id not in reached else []
+    words.discard("bad-border")  # it is only looked for
     assert {CLASS_OF[word] for word in words & CLASS_OF.keys() if "-" in word} <= {ADVISE}
 
 
@@ -126,7 +127,7 @@ def test_python_refuses_a_misread_number_and_a_name_with_two_meanings(door):
     [
         "run mine.yaml", "batch mine.yaml", "explain mine.yaml war", "compare mine.yaml --ballot", "article mine.yaml",
         "sweep mine.yaml --vary vote_habit", "forecast mine.yaml --until 2030-01-01", "hindcast mine.yaml", "check mine.yaml",
-        "check mine.yaml --expect", "reference mine.yaml", "shot mine.yaml",
+        "check mine.yaml --expect", "reference mine.yaml", "shot mine.yaml --text",
     ],
 )  # fmt: skip
 def test_each_command_that_simulates_refuses(command, capsys):
@@ -167,7 +168,7 @@ def test_a_retired_parameter_is_refused_where_it_is_given_anew():
 @pytest.mark.parametrize("code", ANSWERED)
 def test_the_answer_the_page_and_python_say_what_runs_otherwise(code, capsys):
     words, lines = ANSWERED[code]
-    assert main(["batch", what_if(lines), *FEW, "--out", "study"]) == 0
+    assert main(["batch", what_if(lines), "--runs", "2", "--jobs", "1", "--out", "study"]) == 0
     assert words in " ".join(capsys.readouterr().out.split()) and words in Path("study/report.html").read_text("utf-8")
     with pytest.warns(InputWarning, match=code):
         AllianceModel("mine.yaml")

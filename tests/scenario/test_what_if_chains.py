@@ -138,7 +138,7 @@ def test_a_comparison_aligns_the_ends_or_warns(last_day, is_aligned, capsys):
 
 def test_a_comparison_of_rules_names_the_amendment_that_overrules_both(capsys):
     told = compared(capsys, write("a.yaml", "tutorial", f"{START}events:\n{VETO}"), "--ballot")
-    assert "events.veto amends the voting rule, so from 2001-04-01" in told
+    assert "events.veto amends the voting rule, so from 2001-04-01" in told and "rule-amended" in told
     assert faults(write("a.yaml", "tutorial", START), "voting=ballot") == []
 
 
@@ -167,14 +167,14 @@ def test_a_title_keeps_every_letter_of_the_files_name(name, title):
     assert load(write(f"{name}.yaml", "tutorial")).scenario.title["en"] == title
 
 
-def test_a_name_with_two_meanings_gets_a_warning_whose_remedy_works(capsys):
+def test_a_name_with_two_meanings_is_refused_with_a_remedy_that_works(capsys):
     write("tutorial.yaml", "tutorial", WAR % "2001-05-01")
     assert faults("tutorial.yaml") == []
     (fault,) = examine(write("second.yaml", "tutorial")).faults
     parent = re.search("`extends: (.+?)`", fault.suggestion)[1]
     assert faults(write("second.yaml", parent)) == [] and "war" in load("second.yaml").scenario.events
-    assert main(["check", "tutorial"]) == 0 and "write ./tutorial.yaml" in capsys.readouterr().err
-    assert main(["check", "./tutorial.yaml"]) == 0 and "is read as" not in capsys.readouterr().err
+    assert main(["check", "tutorial"]) == 1 and "write ./tutorial.yaml" in capsys.readouterr().err
+    assert main(["check", "./tutorial.yaml"]) == 0 and "also names" not in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(("state", "day", "successor"), [("RUS", "1996-08-09", "putin_2000"), ("UKR", "2005-02-01", None)])

@@ -347,7 +347,7 @@ def _second_meaning(own: MergedSource, path: KeyPath, name: str, file: Path) -> 
     if other is None or other.resolve() == beside.resolve():
         return None
     written, kind = beside.relative_to(file.parent).as_posix(), "shipped" if shipped_id(other) else "installed"
-    message = f"extends: {quote(name)} is read as {written} beside this file, but is also the id of a {kind} scenario"
+    message = f"extends: {quote(name)} is read as {written} beside this file, but is also the id of one of the {kind} scenarios"
     hint = f"write `extends: {written}` if that is meant; for the {kind} one, rename or move {written.partition('/')[0]}"
     return own.fault("ambiguous-name", path, message, hint, severity="warning")
 

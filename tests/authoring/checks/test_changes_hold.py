@@ -19,7 +19,7 @@ FRIENDLY = "pairs: {ALF-GAM: {affinity: 1}}\n"
 """A `join` offsets the hostility of its day, so only relations that sour later make GAM refuse a renewal."""
 KEEN = "pairs: {ALF-GAM: {affinity: 1, dependence_back: 1}}\nstates: {GAM: {stability: 0.1}}\n"
 CLOSED = KEEN + "organisations: {PACT: {charter: {open_to: nobody}}}\n"
-EXPULSION = """organisations: {PACT: {charter: {votes: {default: leader}}}}
+EXPULSION = """organisations: {PACT: {charter: {votes: {default: leader}}}}  # article4: ignore[change-overridden] expulsion is meant
 pairs: {ALF-BET: {affinity: -1, grievance: 1}}
 events:
   war: {at: 2000-02-01, crisis: {kind: aggression, target: ALF, by: BET, intensity: 0.3}}
@@ -53,7 +53,8 @@ def later(effect):
 def undone(path, runs=0):
     trial = DynamicCheckOptions(runs, 1, lambda *_: None) if runs else None
     found = report(path, trial=trial)
-    assert not found.errors and all(one.fault.key != "pass-failed" for one in found.findings)
+    assert {one.fault.key for one in found.findings if one.fault.severity == "error"} <= {"change-overridden"}
+    assert all(one.fault.key != "pass-failed" for one in found.findings)
     return [one.fault for one in found.findings if one.fault.key.startswith("change-")]
 
 
@@ -96,12 +97,12 @@ def test_a_change_that_holds_is_not_reported(variant, own, runs):
 
 def test_a_default_rule_that_an_inherited_rule_overrides_is_reported(variant):
     (fault,) = undone(variant("organisations: {PACT: {charter: {votes: {default: majority}}}}"))
-    assert fault.key == "change-overridden" and "use_of_force" in fault.suggestion
+    assert (fault.key, fault.severity) == ("change-overridden", "error") and "use_of_force" in fault.suggestion
 
 
 def test_the_date_of_a_base_that_an_inherited_event_closes_is_reported(variant):
     (fault,) = undone(variant("bases: {alfa-in-beta: {until: 2000-06-01}}", later("base: {base: alfa-in-beta, state: close}")))
-    assert fault.key == "change-overridden" and fault.path == ("bases", "alfa-in-beta", "until")
+    assert (fault.key, fault.severity) == ("change-overridden", "error") and fault.path == ("bases", "alfa-in-beta", "until")
 
 
 def test_a_renewal_that_undoes_an_accession_is_reported_and_explained(variant, capsys):
@@ -183,12 +184,13 @@ def test_an_inherited_amendment_outlives_the_arbiter_of_its_charter(variant):
     assert scenario.organisations["CSTO"].charter.arbiter is None and scenario.events["kaz_status_proposal_2024"].do
 
 
-def test_a_later_span_is_told_of_start_and_shipped_warnings_share_a_line(variant, capsys):
-    path = variant("span: {from: 2023-01-01, to: 2024-12-31}", parent="real-timeline")
+def test_shipped_warnings_share_a_line(variant, capsys):
+    span = "span: {from: 2023-01-01, to: 2024-12-31}  # article4: ignore[past-dropped] meant\nflags: {idle: false}"
+    path = variant(span, parent="real-timeline")
     assert main(["check", path]) == 0
     brief = " ".join(capsys.readouterr().out.split())
-    assert "write `start: 2023-01-01` instead of a later `span`" in brief and "1 warning (checked" in brief
+    assert "flag-unused" in brief and "1 warning (checked" in brief
     assert brief.count("left out") == 1 and "warnings about shipped files" in brief and "no-successor" not in brief
     assert main(["check", path, "--all"]) == 0
     full = capsys.readouterr().out
-    assert full.index("past-dropped") < full.index("no-successor")
+    assert full.index("flag-unused") < full.index("no-successor")

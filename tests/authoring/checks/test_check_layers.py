@@ -10,7 +10,7 @@ from sim.authoring.checks.check import report
 from sim.authoring.checks.passes.registry import PASSES
 from sim.authoring.checks.trial_options import DynamicCheckOptions
 from sim.cli import main
-from sim.scenario.diagnostic_codes import ENTRIES, KEYS
+from sim.scenario.diagnostic_codes import CLASS_OF, ENTRIES, KEYS, REFUSE
 from sim.scenario.errors import Diagnostic, SourceLocation
 from sim.scenario.lint.context import LintContext
 from sim.scenario.lint.finding import LAYERS, Finding, folded
@@ -163,7 +163,7 @@ def test_each_sort_of_finding_has_a_world_in_which_it_is_told(key, text, tmp_pat
         text %= next(parameter.default for parameter in PARAMETERS if parameter.name == "vote_solidarity")
     found = findings_of(text, tmp_path)
     assert key in {one.fault.key for one in found}, [one.render() for one in found]
-    assert all(one.fault.severity == "warning" for one in found)
+    assert {one.fault.key for one in found if one.fault.severity == "error"} == ({key} if CLASS_OF[key] == REFUSE else set())
 
 
 def test_a_card_that_is_never_dealt_is_told_with_the_day_that_it_lacks(tmp_path):
@@ -176,16 +176,10 @@ def test_a_card_that_is_never_dealt_is_told_with_the_day_that_it_lacks(tmp_path)
         assert "card-never-dealt" not in {one.fault.key for one in findings_of(MINIMAL + mended, tmp_path)}
 
 
-def test_every_sort_of_the_meaning_layer_that_lint_reports_is_shown_by_a_case():
-    begin = list(KEYS).index("flag-never-set")
-    own = {key for key in list(KEYS)[begin:] if KEYS[key].layer == "meaning"} - {"pass-failed"}
-    own -= {
-        "not-included",
-        "stale-translation",
-        "bad-font",
-        "ruler-without-policy",
-    }  # these need a second file, and have their own tests
-    assert own == {key for key, _ in CASES}
+def test_every_code_of_the_meaning_layer_that_does_not_refuse_is_named_by_a_test():
+    tests = " ".join(path.read_text(encoding="utf-8") for path in (ROOT / "tests").rglob("test_*.py"))
+    codes = {key for key, one in KEYS.items() if one.layer == "meaning" and CLASS_OF[key] != REFUSE}
+    assert {key for key in codes if f'"{key}"' not in tests} == set()
 
 
 @pytest.mark.parametrize("name", [*shipped(), *sorted((ROOT / "tests/worlds").glob("*.yaml"))], ids=lambda name: Path(name).name)

@@ -117,17 +117,18 @@ def test_the_command(tmp_path, capsys):
         ("1999-01-01", "error: no ruling of seed 1 is about '1999-01-01'; omit it to list all rulings of the run"),
     ):
         assert main(["explain", str(path), asked, "--quiet"]) == 1
-        assert capsys.readouterr() == ("", said + "\n")
+        printed = capsys.readouterr()
+        assert (printed.out, printed.err.splitlines()[-1]) == ("", said)
 
 
-def test_quiet_keeps_back_warnings(tmp_path, capsys):
+def test_a_command_gives_the_warnings_of_its_answer_even_if_quiet_and_no_advice(tmp_path, capsys):
     path = tmp_path / "world.yaml"
     path.write_text(WORLD.replace("neighbours: [ALF, GAM]", "neighbours: [ALF, GAM, GAM]", 1), encoding="utf-8")
     for command in (["run", str(path)], ["why-not", str(path), "storm"], ["explain", str(path), "storm"]):
-        assert main(command) == 0
-        assert "repeated-neighbour" in capsys.readouterr().err
-        assert main([*command, "--quiet"]) == 0
-        assert capsys.readouterr().err == ""
+        for options in ([], ["--quiet"]):
+            assert main([*command, *options]) == 0
+            printed = capsys.readouterr().err
+            assert "event-cannot-fire" in printed and "repeated-neighbour" not in printed
 
 
 def test_days_since_what_never_happened_are_told_as_such(tmp_path, capsys):

@@ -86,7 +86,7 @@ def test_a_drawing_of_land_that_is_not_there_is_an_error(written, suggestion):
 
 def test_a_piece_of_the_authors_own_is_doubted():
     (found,) = told("map:\n  shown_as: {MIL: [ITA]}\n  pieces:\n    otranto: {owner: MIL}\n")
-    assert found[:2] == ("unknown-land", "warning")
+    assert found[:2] == ("undrawn-piece", "warning")
     assert found[3] == WORLD.count("\n") + 4
 
 
@@ -105,11 +105,11 @@ def test_a_code_that_is_taken_is_told():
 def test_land_that_nobody_gets_is_told():
     land = "map: {shown_as: {MIL: [ITA]}, pieces: {RU-KGD: {owner: MIL}}}\n"
     asked = 'measures:\n  held: {title: Held, unit: share, expression: "holds(MIL, RU-KGD) or owns(POL, RU-KGD)"}\n'
-    assert [key for key, *_ in told(land + asked)] == ["land-never-got", "land-never-got"]
+    assert [key for key, *_ in told(land + asked)] == ["own-land", "land-never-got"]
     given = "    do: [{occupy: {piece: RU-KGD, by: MIL}}, {cede: {piece: RU-KGD, to: POL}}]\n"
     assert told(land + asked, WORLD + given) == []
     other = given.replace("by: MIL", "by: POL")
-    assert [key for key, *_ in told(land + asked, WORLD + other)] == ["land-never-got"]
+    assert [key for key, *_ in told(land + asked, WORLD + other)] == ["own-land"]
     crisis = "{kind: aggression, target: POL, by: MIL, men: 2000, places: {a: {kind: town, piece: RU-KGD}}}"
     war = f"  war: {{at: 2001-01-01, crisis: {crisis}}}\n"
     assert told(land + asked, WORLD + other + war) == []

@@ -1,9 +1,9 @@
-"""A text that YAML cuts at `#`, and a count with a dot between its thousands, get a warning. Comments and decimals get none."""
+"""A text that YAML cuts at `#`, and a count with a dot between its thousands, are refused. Comments and decimals are not."""
 
 import pytest
 
 from sim.authoring.checks.check import report_text
-from sim.scenario.load import load, load_text
+from sim.scenario.load import examine, examine_text
 
 WORLD = """\
 format: 4
@@ -76,8 +76,8 @@ def marked(warnings):
     ],
 )
 @pytest.mark.parametrize("line_end", ["\n", "\r\n"])
-def test_a_value_that_probably_means_something_else_gets_one_warning(old, new, code, at, line_end):
-    ((key, rest),) = marked(load_text(WORLD.replace(old, new).replace("\n", line_end)).warnings)
+def test_a_value_that_probably_means_something_else_is_refused_once(old, new, code, at, line_end):
+    ((key, rest),) = marked(examine_text(WORLD.replace(old, new).replace("\n", line_end)).refusals)
     assert key == code and rest.startswith(at)
 
 
@@ -105,13 +105,13 @@ def test_a_value_that_probably_means_something_else_gets_one_warning(old, new, c
         ("parameters: {}", "variables: {troops: 1.500}"),
     ],
 )
-def test_ordinary_comments_and_decimals_get_none(old, new):
-    assert marked(load_text(WORLD.replace(old, new)).warnings) == []
+def test_ordinary_comments_and_decimals_pass(old, new):
+    assert marked(examine_text(WORLD.replace(old, new)).refusals) == []
 
 
 def test_overrides_are_checked_like_files():
     overrides = ["title=Problem #1", "states.ALF.active_military=40.000", "organisations.PACT.members.ALF.weight=1.500"]
-    assert marked(load_text(WORLD, overrides=overrides).warnings) == [(CUT, "#1"), (DOTTED, "40.000")]
+    assert marked(examine_text(WORLD, overrides=overrides).refusals) == [(CUT, "#1"), (DOTTED, "40.000")]
 
 
 @pytest.mark.parametrize("number", [1, 3])
@@ -122,7 +122,7 @@ def test_included_and_inherited_files_of_older_formats_are_checked(tmp_path, num
     states = states.replace("40000", "40.000").replace("at: [30, 50]", "latitude: 41.300, longitude: 30")
     (tmp_path / "states.yaml").write_text(f"states:\n{states}")
     (tmp_path / "mod.yaml").write_text("format: 3\nid: mod\ntitle: Mod #2\nextends: base.yaml\n")
-    assert marked(load(tmp_path / "mod.yaml", ["id=other"]).warnings) == [(DOTTED, "40.000"), (CUT, "#2")]
+    assert marked(examine(tmp_path / "mod.yaml", ["id=other"]).refusals) == [(DOTTED, "40.000"), (CUT, "#2")]
 
 
 def test_check_gives_one_remedy_for_a_misread_population():

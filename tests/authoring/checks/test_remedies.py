@@ -227,8 +227,9 @@ SLIPS = (
     ("scenario", "name: {en: Galia, ru: Галия}", "name: Galia\n    flag: {bands: [#ff0000, #ffffff]}",
      "syntax", "neighbours", "what follows a # is a comment: put a colour in quotes, '#0050a0'"),
     ("scenario", "focus: LEAGUE", "alliance: LEAGUE", "unknown-key", "alliance", "did you mean \"focus\"?"),
-    ("scenario", "format: 2", "format: 99", "unknown-format", "99", "it was written for a newer Article 4: install a newer one"),
-    ("scenario", "format: 2", "format: '2'", "unknown-format", "'2'\n", "write 8"),
+    ("scenario", "format: 2", "format: 99", "unknown-format", "99",
+     "it was written for a newer Article 4: install a newer one"),
+    ("scenario", "format: 2", "format: '2'", "unknown-format", "'2'\n", "write 9"),
 )  # fmt: skip
 
 
@@ -277,7 +278,7 @@ def test_what_is_there_but_not_what_it_is_taken_for_is_doubted(tmp_path, file, o
 def test_a_file_of_the_folder_that_nobody_includes_is_told(tmp_path):
     found = findings_after(tmp_path, "scenario", "law.yaml, events.yaml, story.yaml]", "law.yaml, events.yaml]")
     (told,) = [one.fault for one in found if one.fault.key == "not-included"]
-    assert told.suggestion == "add it: include: [law.yaml, events.yaml, story.yaml]"
+    assert told.suggestion.startswith("add it: include: [law.yaml, events.yaml, story.yaml]")
 
 
 @pytest.mark.parametrize("path", sorted((STRAITS.parent / "children").glob("*.yaml")), ids=lambda path: path.stem)

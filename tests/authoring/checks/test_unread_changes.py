@@ -36,7 +36,7 @@ def test_a_change_that_is_reported_really_changes_no_chronicle(tmp_path: Path, w
         path = variant(tmp_path, world, ", ".join(f"set: {{{subject}, to: {value}}}" for subject in subjects))
         start = build(load(path))
         chronicles.append([Run(start, seed).finish()[0].tobytes() for seed in range(5)])
-    assert codes(path).count("shift-of-nothing") == len(subjects)
+    assert codes(path).count("change-unread") == len(subjects)
     assert chronicles[0] == chronicles[1]
 
 
@@ -46,7 +46,7 @@ def test_a_change_that_a_rule_or_a_condition_reads_is_not_reported(tmp_path: Pat
     assert codes(variant(tmp_path, "siberia", effects, "cohesion(SAC) > 0.5")) == []
 
 
-@pytest.mark.parametrize(("men", "expected"), [(80_000, []), (8_000_000, ["attack-not-delivered", "absurd-strength"])])
+@pytest.mark.parametrize(("men", "expected"), [(80_000, []), (8_000_000, ["absurd-strength", "attack-not-delivered"])])
 def test_garrisons_count_as_an_army(tmp_path: Path, men: int, expected: list[str]) -> None:
     war = f"{{at: 1993-03-01, crisis: {{kind: aggression, target: UKR, by: UNI, men: {men}}}}}"
     (tmp_path / "war.yaml").write_text(f"format: 7\nextends: preserved-ussr\nevents:\n  war: {war}\n", encoding="utf-8")

@@ -47,7 +47,7 @@ def test_further_crises_are_forecast_too(files, capsys):
     (files / "record.yaml").write_text(RECORD.replace("2016-03, ", "2016-03, positions: {QQQ: for}, "), encoding="utf-8")
     assert hindcast("--events", files / "events.yaml", "--record", files / "record.yaml", "--json", "--out", out) == 0
     printed = capsys.readouterr()
-    assert '"QQQ", and the scenario has no such state, so it is left out' in printed.err
+    assert '"QQQ", and the scenario has no such state, so it is left out' in printed.err and "state-left-out" in printed.err
     told = json.loads(printed.out)
     assert [(one["id"], one["asked"], one["answer"]) for one in told["questions"]] == [
         ("osh", True, "aid"), ("pamir_2015", True, "words"), ("a_raid", False, "none"),

@@ -1,4 +1,4 @@
-# expect: card_with_a_stray_delay.yaml:54:12: error: cards.bridge.delay: a delay counts from `on` or from an event under `after`, and this card has neither [stray-key]
+# expect: card_with_a_stray_delay.yaml:54:12: error: cards.bridge.delay: a delay counts from `on` or from an event under `after`, and this card has neither [conflicting-key]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -1,4 +1,4 @@
-# expect: delay_without_after.yaml:37:12: error: events.raid.delay: a delay counts from `after` or `on`, and this event has neither [stray-key]
+# expect: delay_without_after.yaml:37:12: error: events.raid.delay: a delay counts from `after` or `on`, and this event has neither [conflicting-key]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -1,4 +1,4 @@
-# expect: format_0.yaml:2:9: error: format 0 is older than this version, which reads formats 1 to 8 [unknown-format]
+# expect: format_0.yaml:2:9: error: format 0 is older than this version, which reads formats 1 to 9 [unknown-format]
 format: 0
 id: broken
 title: Broken

@@ -1,4 +1,4 @@
-# expect: hazard_by_dispute_with_state.yaml:39:50: error: hazards.h.by_dispute: a hazard by dispute takes both sides from the dispute: remove state and aggressor [stray-key]
+# expect: hazard_by_dispute_with_state.yaml:39:50: error: hazards.h.by_dispute: a hazard by dispute takes both sides from the dispute: remove state and aggressor [conflicting-key]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -86,5 +86,5 @@ map:
   extent: {west: -5, south: 30, east: 40, north: 60}
   shown_as: {GAL: [AUT, CZE], MIR: [SVN], TOR: [SRB], SAL: [ITA], NES: [MLT]}
   pieces:
-    # article4: ignore[unknown-land] an islet that the map leaves out
+    # article4: ignore[undrawn-piece] an islet that the map leaves out
     isle: {name: The Isle, owner: {1990: SAL}, control: {1990: SAL}}

@@ -8,6 +8,7 @@ from sim.scenario.errors import ScenarioError, quote
 from sim.scenario.lint.context import LintContext
 from sim.scenario.lint.finding import CERTAIN, LIKELY, Finding
 from sim.scenario.merging.authorship import file_of, files_in
+from sim.scenario.merging.removals import NEVER
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.encoder import Lookup
 from sim.scenario.models.introspection import fields_of
@@ -48,7 +49,7 @@ def events_for_what_they_are_not(view: LintContext) -> None:
 
 def _require(view: LintContext, path: KeyPath, name: Any, is_choice: bool, inside: tuple[str, int] | None = None) -> None:
     """Report an event that lacks the choice or the crisis for which it is named, unless it was dropped on purpose."""
-    if name not in view.scenario.events or name in view.written.never:
+    if name not in view.scenario.events or view.scenario.events[name].when == NEVER["when"]:
         return
     if is_choice and not Lookup(view.scenario, view.names).options(name):
         hint = "name the event that offers the choice"

@@ -70,6 +70,7 @@ def run_passes(view: LintContext, passes: Iterable[Pass]) -> list[Finding]:
         except Exception as error:
             found.append(broken(one.__name__, error))
         found += view.findings
+    view.shared.clear()  # these refer to the view, and the cycle would keep the whole scenario in memory
     return found
 
 
