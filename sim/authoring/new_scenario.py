@@ -109,7 +109,6 @@ def _within_reach(parent: str) -> tuple[str, dict[Path, Path], "Scenario"]:
 
     Raises ScenarioError if the parent does not load.
     """
-    from sim.authoring.pack import texts_of
     from sim.scenario.load import examine, without_cards  # deferred: slow to import, and needed only with a parent
 
     main, home = find(parent).resolve(), scenario_folder().resolve()
@@ -117,6 +116,8 @@ def _within_reach(parent: str) -> tuple[str, dict[Path, Path], "Scenario"]:
         return (main.parent.name if main.name == MAIN_FILE else main.stem), {}, without_cards(parent)
     if path_named(parent) != Path(parent):  # installed, so it needs no copy
         return parent, {}, without_cards(parent)
+    from sim.authoring.pack import texts_of  # deferred: it imports NumPy
+
     examined = examine(parent)
     if examined.loaded is None:
         raise ScenarioError(examined.faults)

@@ -389,6 +389,12 @@ ANSWERED = (
         "a state, an organisation, a base, a unit or a hazard exists only outside the span",
         "move its dates or widen the span",
     ),
+    CodeInfo(
+        "short-approach",
+        "meaning",
+        "the map puts the first town of an axis somewhat farther from the border than its `km`, which the fight uses",
+        "correct `km`, or the town's `at`",
+    ),
     CodeInfo("stray-key", "meaning", "a key that has no effect where it stands", "remove it, or add what it depends on"),
     CodeInfo("unit-of-outsider", "meaning", "a unit belongs to a non-member", "make the state a member, or give the unit a date"),
     CodeInfo("event-cannot-fire", "meaning", "the event can never be triggered", "the message names the clause that cannot hold"),

@@ -198,6 +198,11 @@ def load_text(text: str, name: str = "scenario", overrides: Iterable[str] = ()) 
     return _admitted(examine_text(text, name, overrides))
 
 
+def load_generated(text: str, name: str) -> LoadedScenario:
+    """Like `load_text`, for a scenario that the program has written. No author could act on its warnings."""
+    return _sound(_examine_mod(*read_text_with_parents(text, name), None, (), partial(read_text_with_parents, text, name)))
+
+
 @gc_paused()
 def load_saved(text: str, name: str) -> LoadedScenario:
     """Like `load_text`, for the scenario that a save holds. Its crises keep the values with which they were played."""

@@ -19,7 +19,6 @@ from sim.agents.compat import clock_of
 from sim.model import AgentError, AllianceModel, Organisation, State, start_of
 from sim.rules.engine.run import Run
 from sim.rules.orders.order_log import OrderRefused
-from sim.utils.input_warnings import InputWarning
 
 pytestmark = pytest.mark.extended
 
@@ -109,11 +108,9 @@ def test_a_parameter_can_be_read_but_not_changed(start):
     model.vote_habit = 0.25
     assert (AllianceModel(start, 1, vote_habit=2).vote_habit, model.patience) == (2, [])
     for change in (lambda: setattr(model, "vote_habit", -1), lambda: Storing(-1, 0.25), lambda: InTheBody(start)):
-        with pytest.warns(InputWarning, match="create the model with `vote_habit=-1`"):
+        with pytest.raises(AttributeError, match="create the model with `vote_habit=-1`"):
             change()
-    assert model.vote_habit == -1  # a subclass of 0.2.0 may have a number of its own under this name
-    with pytest.raises(AttributeError, match="create the model with `vote_habit=-1`"):
-        AllianceModel(start, 1).vote_habit = -1
+    assert model.vote_habit == 0.25
 
 
 def test_a_form_may_send_numbers_as_text(start):

@@ -115,9 +115,9 @@ def test_earlier_output_can_be_replaced():
 
 
 def test_an_included_reference_can_be_measured_again():
-    write("pact/scenario.yaml", MINIMAL + "history: living\nreference: none\n")
+    write("pact/scenario.yaml", MINIMAL + "history: living\nreference: none\ninclude: [more.yaml]\n")
     assert run("reference pact --runs 1 --out pact/reference.yaml") == 0
-    write("pact/scenario.yaml", MINIMAL + "history: living\ninclude: [reference.yaml]\n")
+    write("pact/scenario.yaml", MINIMAL + "history: living\ninclude: [more.yaml, reference.yaml]\n")
     assert run("reference pact --runs 2 --out pact/reference.yaml") == 0
     assert "--runs 2" in Path("pact/reference.yaml").read_text(encoding="utf-8")
 

@@ -10,7 +10,7 @@ from sim.agents.old_charter import DERIVED, RENAMED
 from sim.cli import main
 from sim.cli.old_forms import SOURCES, modernise
 from sim.gui.settings import load_settings
-from sim.model import AllianceModel, OrderRefused, State, start_of
+from sim.model import AllianceModel, OrderRefused, State
 from sim.rules.world.uncertainty import UNCERTAIN
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
@@ -90,11 +90,6 @@ def test_an_invalid_old_set_path_gives_one_error(text):
     with pytest.raises(ScenarioError) as raised:
         load("real-timeline", [f"{CHARTER}.{text}"])
     assert [fault.source_line for fault in raised.value.faults] == [f"{CHARTER}.{text}"]
-
-
-def test_a_script_is_warned_of_a_retired_parameter():
-    with pytest.warns(FutureWarning, match="ally_weight is retired"):
-        start_of("tutorial", overrides=["parameters.ally_weight=2"])
 
 
 def test_a_renamed_charter_attribute_reaches_the_world_and_warns_once(model):

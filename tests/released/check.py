@@ -26,6 +26,8 @@ import reading
 import surface
 from reading import cli
 
+from sim.scenario.migration.retired import RETIRED_PARAMETERS
+
 
 def demand(holds, otherwise):
     if not holds:
@@ -88,7 +90,7 @@ def flags_kept(was, now):
 def name_kept(was, now):
     demand(now is not None, "the name is gone")
     faults = calls_lost(was["signature"], now["signature"])
-    gone = [name for name in was.get("members", ()) if name not in now.get("members", ())]
+    gone = [name for name in was.get("members", ()) if name not in (*now.get("members", ()), *RETIRED_PARAMETERS)]
     faults += [f"members gone: {', '.join(gone)}"] if gone else []
     for name, given in was.get("members", {}).items():
         faults += [f"{name}(): {one}" for one in calls_lost(given, now.get("members", {}).get(name))]

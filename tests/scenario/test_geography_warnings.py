@@ -7,6 +7,7 @@ from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.scenario.load import examine_text, load, load_text
 from sim.scenario.models.battlefields import sites_of
 from sim.scenario.models.fronts import Country
+from sim.utils.input_warnings import InputWarning
 
 pytestmark = pytest.mark.extended
 
@@ -31,7 +32,7 @@ WARNINGS = [
     (axis("almaty, shelek, zharkent"), "misplaced", "begins at almaty", "[zharkent, shelek, almaty]"),
     (axis("aktau, zhetybay"), "misplaced", "begins at aktau", "near the border"),
     (axis("astana", side="sea"), "misplaced", "from the sea", "near the border"),
-    ("states: {KAZ: {front_towns: {zharkent: {at: [78.3, 43.9]}}}}", "misplaced", "begins at zharkent", "`at`"),
+    ("states: {KAZ: {front_towns: {zharkent: {at: [76.3, 43.9]}}}}", "misplaced", "begins at zharkent", "`at`"),
     ("bases: {b: {name: B, host: ARM, holder: RUS, since: 2023-04-01, personnel: 9, at: [54, 40]}}", "misplaced", "ARM", "`at`"),
     (WAR % (GATE + "b: {kind: town, at: [97.8, 64.1], behind: gate}"), "misplaced", "outside KAZ and CHN", "`at`"),
     (WAR % (GATE + "farms: {kind: villages, behind: gate}"), "misplaced", "lies at the capital", "`km`"),
@@ -46,6 +47,12 @@ def test_loading_refuses_once_with_line_cause_and_remedy(lines, code, cause, rem
     (fault,) = examine_text(HEAD + lines, "mine.yaml").refusals
     assert (fault.key, *fault.place[:2]) == (code, "mine.yaml", 4)
     assert cause in fault.message and remedy in fault.suggestion
+
+
+def test_an_axis_that_is_somewhat_shorter_than_on_the_map_runs_as_written_and_says_so():
+    with pytest.warns(InputWarning, match="not 27 km"):
+        loaded = load_text(HEAD + axis("koktal", "[79.0, 43.9]"))
+    assert [one.key for one in loaded.warnings] == ["short-approach"]
 
 
 @pytest.mark.parametrize(

@@ -193,6 +193,19 @@ def test_advice_and_deliberate_changes_run_without_a_word(lines):
         load_for_runs(what_if(lines, start=""))
 
 
+def test_the_figures_of_a_successor_count_only_if_it_may_appear_without_its_split():
+    state = "states: {SIB: {name: S, appears: 2023-05-01, capital: {name: N, at: [82.9, 55]}, population: 1, gdp: 1, %s}}\n"
+    split = "do: [split: {state: RUS, into: {SIB: 0.2}}]"
+    load_for_runs(what_if(state % "active_military: 1" + event(split)))
+    unsure = what_if(state % "active_military: 1" + event(f"if: stability(RUS) < 0.2, {split}"))
+    assert refusal_of(lambda: load_for_runs(unsure)).key == "wrong-unit"
+
+
+def test_a_packed_scenario_is_not_taken_for_a_namesake_of_itself():
+    assert main(["pack", what_if(WAR), "--out", "mine.article4world"]) == 0
+    assert AllianceModel("mine.article4world").steps == 0
+
+
 def test_a_later_span_is_a_later_start():
     by_span = load_for_runs(what_if("span: {from: 2020-01-01, to: 2024-12-31}\n" + WAR, start="")).scenario
     assert by_span == load_for_runs(what_if("span: {to: 2024-12-31}\n" + WAR, start="start: 2020-01-01\n")).scenario

@@ -32,7 +32,7 @@ from sim.experiments.hindcast.scores import (
 from sim.rules.vocab import kinds
 from sim.rules.vocab.theatre import KM_A_DEGREE
 from sim.scenario.build import Start, build
-from sim.scenario.load import load_text
+from sim.scenario.load import load_generated
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.record.recorded_decisions import MISSION, Occasion
 
@@ -190,7 +190,7 @@ def _crisis(case: Case, author: str | None) -> dict[str, Any]:
 
 def origin_of_case(case: Case, parameters: np.ndarray) -> tuple[Start, ForecastOrigin]:
     """Build the scenario of a case with the given parameter row; return it and its forecast origin."""
-    start = build(load_text(json.dumps(small_world(case)), case.id))
+    start = build(load_generated(json.dumps(small_world(case)), case.id))
     start.setting.parameters[:] = parameters
     occasion = Occasion(
         id=case.id,

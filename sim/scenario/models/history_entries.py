@@ -57,7 +57,9 @@ class GovernmentEntry(Strict):
         default_factory=list, description="names for generated leaders, used before those that ship for the state's id"
     )
     born: Year | None = Field(None, description="the leader's year of birth; by default the leader is 54")
-    character: CharacterWord | None = Field(None, description="the character of whoever rules on the day on which runs begin")
+    character: CharacterWord | None = Field(
+        None, description="the character of the ruler in office on the day on which runs begin"
+    )
     orientation: Signed = Field(0.0, description="alignment with the first of `patrons` (-1) or the second (1)")
     elections: ElectionsEntry = Field(default_factory=ElectionsEntry, description="its calendar while it is a democracy")
     source: str | None = None

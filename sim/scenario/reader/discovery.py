@@ -75,7 +75,7 @@ def unambiguous(text: str) -> str:
         other = own and find(text)
     except ScenarioError:  # loading reports it
         return text
-    if not own or not other or other.resolve() == _main_file_of(Path(own)).resolve():
+    if not own or not other or other.resolve() == _given(Path(own), own).resolve():
         return text
     kind = "a shipped" if shipped_id(other) else "an installed"
     message = f"{quote(text)} is the id of {kind} scenario, and also names {own} in this folder"

@@ -160,7 +160,7 @@ def _check_beginning(review: GeographyContext, path: KeyPath, axis: AxisEntry, p
         hint = f"begin with a town near the border, correct the town's `at`, or write `km: {first:.0f}`"
         hint = f"list the towns from the border inland: `via: [{', '.join(reversed(axis.via))}]`" if is_backwards else hint
         where = review.first_examined((*path, "via", 0), review.position_path(name, axis.via[0]))
-        review.warn("misplaced", where, message, hint)
+        review.warn("misplaced" if is_backwards or first > axis.km + LONG_DETOUR else "short-approach", where, message, hint)
 
 
 def _check_room(review: GeographyContext, path: KeyPath, name: str, side: str) -> None:

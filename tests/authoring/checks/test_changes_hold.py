@@ -19,7 +19,7 @@ FRIENDLY = "pairs: {ALF-GAM: {affinity: 1}}\n"
 """A `join` offsets the hostility of its day, so only relations that sour later make GAM refuse a renewal."""
 KEEN = "pairs: {ALF-GAM: {affinity: 1, dependence_back: 1}}\nstates: {GAM: {stability: 0.1}}\n"
 CLOSED = KEEN + "organisations: {PACT: {charter: {open_to: nobody}}}\n"
-EXPULSION = """organisations: {PACT: {charter: {votes: {default: leader}}}}  # article4: ignore[change-overridden] expulsion is meant
+EXPULSION = """organisations: {PACT: {charter: {votes: {default: leader}}}}  # article4: ignore[change-overridden] meant
 pairs: {ALF-BET: {affinity: -1, grievance: 1}}
 events:
   war: {at: 2000-02-01, crisis: {kind: aggression, target: ALF, by: BET, intensity: 0.3}}

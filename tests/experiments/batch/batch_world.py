@@ -15,9 +15,9 @@ import polars as pl
 from sim.cli.app import run_command_line
 from sim.experiments.batch.folder import Folder
 from sim.experiments.batch.layout import TIMING
+from sim.experiments.batch.planning import plan_batch
 from sim.experiments.batch.request import Request
 from sim.experiments.batch.runner import Batch
-from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
 
@@ -27,7 +27,6 @@ SIX = ROOT / "tests" / "worlds" / "six.yaml"
 OVERFULL = ROOT / "tests" / "experiments" / "batch" / "overfull.yaml"
 SCENARIO_FILES: dict[int, dict[str, bytes]] = {}
 """By the identity of a cached scenario. Its digest would not do: scenarios that differ only in their texts share one."""
-"""The scenario copy of each world that `start_of` has built, by digest."""
 
 
 class Silent:
@@ -52,7 +51,7 @@ def start_of(path: Path, crises: str = "scripted", uncertain: int = 0, overrides
     """The first day of a world."""
     loaded = load(path, overrides)
     start = build(loaded, crises=crises, uncertain=uncertain)
-    SCENARIO_FILES[id(start.scenario)] = {"scenario.yaml": flat_scenario(loaded)}
+    SCENARIO_FILES[id(start.scenario)] = plan_batch(loaded, runs=1, seed=1)[1].scenario_files
     return start
 
 

@@ -181,8 +181,8 @@ def test_csv_exports_keep_their_released_headings(whole):
     assert any(Path("figures").glob("tutorial-*-influences.pdf"))
 
 
-def test_an_override_of_a_swept_parameter_is_reported():
-    with pytest.warns(UserWarning, match="has no effect, because the sweep varies"):
+def test_an_override_of_a_swept_parameter_is_refused():
+    with pytest.raises(ValueError, match="would have no effect, because the sweep varies"):
         lab.sweep("tutorial", "vote_habit", points=2, runs=1, change=f"{HABIT}=1")
 
 

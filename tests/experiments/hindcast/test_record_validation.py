@@ -143,19 +143,31 @@ def test_a_mistake_is_one_error_with_its_line_and_remedy(rows, old, new, line, r
     assert fault.place.line == line and remedy in fault.render()
 
 
-WARNINGS = [
-    ("  ended:", "  coder: me\n  ended:", 12, "is ignored"),
-    ("by: null", "by: the opposition", 14, "counts as no appeal"),
+MISREAD = [
     ("by: null", "by: RUS", 14, "does not name ARM"),
     ("requested_by: KAZ", "requested: KAZ", 7, "counts as no appeal"),
     ("type: membership", "type: entry", 15, "neither scored nor replayed"),
     ("outcome: accession", "outcome: joined", 15, "changes no membership"),
     ("target: UZB", "target: UBZ", 15, "left out"),
-    ("[RUS, BLR]", "[RUS, BEL]", 9, "left out"),
     ("position: reluctant", "position: doubtful", 11, "is ignored"),
-    ("note: said", "notes: said", 11, 'did you mean "note"'),
     ("date: 2022-01-06", "date: 2021-01-06", 8, "before the crisis began"),
     ("id: syunik_2021", "id: again, event: batken_1999", 14, "scored twice"),
+]
+
+
+@pytest.mark.parametrize(("old", "new", "line", "cause"), MISREAD)
+def test_a_part_that_would_be_misread_is_refused(rows, old, new, line, cause):
+    with pytest.raises(RecordError) as refused:
+        rows(old, new)
+    (fault,) = refused.value.faults
+    assert fault.place.line == line and cause in fault.message and fault.lift
+
+
+WARNINGS = [
+    ("  ended:", "  coder: me\n  ended:", 12, "is ignored"),
+    ("by: null", "by: the opposition", 14, "counts as no appeal"),
+    ("[RUS, BLR]", "[RUS, BEL]", 9, "left out"),
+    ("note: said", "notes: said", 11, 'did you mean "note"'),
 ]
 
 

@@ -11,7 +11,7 @@ from sim.rules.engine.run import Run
 from sim.rules.vocab import history, kinds, theatre
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
-from sim.scenario.load import load, load_text
+from sim.scenario.load import examine_text, load, load_text
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reference.measurement import measure_reference
 
@@ -171,8 +171,8 @@ def test_a_variant_of_format_2_inherits_living_history_and_its_format():
         ("patrons: [RUS, XYZ]\n", "bad-conditioned"),
     ],
 )
-def test_what_living_history_cannot_use_gets_a_warning(change, code):
-    assert code in [warning.key for warning in variant(change).warnings]
+def test_what_living_history_cannot_use_is_reported(change, code):
+    assert code in [fault.key for fault in examine_text(f"format: 2\nextends: real-timeline\n{change}").faults]
 
 
 @pytest.mark.extended

@@ -1,6 +1,7 @@
 """The program measures the reference of living history, for the unchanged scenario, and never uses a stale one."""
 
 import json
+import re
 from datetime import date
 from pathlib import Path
 
@@ -66,7 +67,7 @@ def reference(path="small.yaml", *overrides):
 
 
 def codes(path):
-    return [one.fault.key for one in report(path).findings if "reference" in one.fault.key or one.fault.key == "pass-failed"]
+    return [one.fault.key for one in report(path).findings if re.search("reference|conditioned|pass-failed", one.fault.key)]
 
 
 def test_it_is_measured_once_for_each_change_that_matters(measured):
@@ -97,7 +98,7 @@ def test_the_record_reaches_to_events_beyond_the_span():
 
 def test_a_conditioned_event_that_a_what_if_adds_is_reported():
     added = WHAT_IF + "events: {new: {at: 2001-06-01, occurs: conditioned, crisis: {kind: unrest, target: BIG}}}\n"
-    assert codes(write(added, "child.yaml")) == ["no-reference"]
+    assert codes(write(added, "child.yaml")) == ["bad-conditioned"]
     assert not codes(write(added + "reference: own\n", "child.yaml"))
 
 

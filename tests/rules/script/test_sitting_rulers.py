@@ -4,7 +4,7 @@ import pytest
 from script_world import BASE, FIRST, Play, do
 
 from sim.rules.vocab import history
-from sim.scenario.load import load_text
+from sim.scenario.load import examine_text, load_text
 from sim.scenario.models.effects import bodies
 
 HAWK = "leader: {state: CEL, character: hawk}"
@@ -60,6 +60,6 @@ def test_a_government_has_its_character_from_the_first_day():
 @pytest.mark.parametrize(("born", "hint"), [(54, "write 1947"), (2060, "year of birth"), (1846, "year of birth"), (1946, None)])
 def test_an_impossible_year_of_birth_is_reported(born, hint):
     events = f"  act: {{at: 2001-01-01, do: [leader: {{state: CEL, born: {born}}}]}}\n"
-    loaded = load_text(NAMED.replace("leader: Ann Old", f"born: {born}") + events, "a")
-    hints = [one.suggestion for one in loaded.warnings if one.key == "impossible-birth"]
+    examined = examine_text(NAMED.replace("leader: Ann Old", f"born: {born}") + events, "a")
+    hints = [one.suggestion for one in examined.refusals if one.key == "impossible-birth"]
     assert len(hints) == (2 if hint else 0) and (not hint or hint in hints[1])

@@ -31,9 +31,9 @@ title: Turning
 extends: six.yaml
 states:
   NOR: {name: {en: Norland, ru: Норландия}, capital: {name: Nor, latitude: 50, longitude: 14}, appears: 2000-01-02,
-        population: {2000: 1000, 2010: 2000}, gdp: 1000, active_military: 0}
+        population: {2000: 1000, 2010: 2000}, gdp: 1000000, active_military: 0}
   SUD: {name: Sudland, capital: {name: Sud, latitude: 48, longitude: 17}, appears: 2000-01-02,
-        population: 1000, gdp: 1000, active_military: 10}
+        population: 1000, gdp: 1000000, active_military: 10}
 map:
   shown_as: {ARD: [RUS], BOR: [BLR], FEN: [CZE, SVK, POL]}
   pieces: {SVK: {name: The South}}

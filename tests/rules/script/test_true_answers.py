@@ -8,7 +8,7 @@ from script_world import BASE, FIRST, Play
 from sim import lab
 from sim.rules.compiler import call
 from sim.rules.script.triggers import take_answers
-from sim.scenario.load import load_text
+from sim.scenario.load import examine_text, load_text
 from sim.scenario.models.places import place_number, place_rows
 
 WAR = "war: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 40000}}"
@@ -83,14 +83,14 @@ def test_the_capital_falls_under_each_of_its_names(answered):
     ("Trouble", "at_war(CEL, FEN) or flag(calm)", "unclear", ""),
 ])  # fmt: skip
 def test_a_question_without_a_time_gets_the_one_that_it_means(title, expression, when, note):
-    loaded = load_text(BASE.removesuffix("events:\n") + f"questions: {{it: {{title: {title}, expression: '{expression}'}}}}", "a")
-    question, is_unclear = loaded.scenario.questions["it"], "unclear-question-time" in {one.key for one in loaded.warnings}
+    loaded = examine_text(BASE.removesuffix("events:\n") + f"questions: {{it: {{title: {title}, expression: '{expression}'}}}}")
+    question, is_unclear = loaded.scenario.questions["it"], "unclear-question-time" in {one.key for one in loaded.refusals}
     assert ("unclear" if is_unclear else question.when, question.time_note(loaded.scenario.span.last)) == (when, note)
 
 
 def test_a_question_about_the_main_fight_needs_one():
     text = BASE.removesuffix("events:\n") + "questions: {it: {title: Lost, expression: fight_ground_lost > 0.3}}"
-    assert "no-main-fight" in {one.key for one in load_text(text, "a").warnings}
+    assert "no-main-fight" in {one.key for one in examine_text(text).refusals}
 
 
 def test_a_crisis_names_a_town_by_its_position():

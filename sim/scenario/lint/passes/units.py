@@ -9,6 +9,7 @@ from sim.scenario.merging.authorship import file_of
 from sim.scenario.models.battlefields import attacker_of
 from sim.scenario.models.common import Series, first_day_of
 from sim.scenario.models.effects.operands import MOST_TROOPS
+from sim.scenario.models.effects.states import Split
 from sim.scenario.models.series import knots, numbers_in, value_on
 from sim.scenario.reader.discovery import is_shipped_file
 from sim.scenario.reader.document import KeyPath
@@ -26,10 +27,24 @@ UNITS = {1e3: "thousands", 1e6: "millions", 1e9: "billions", 1e12: "trillions"}
 
 def figures_in_another_unit(view: LintContext) -> None:
     """Report the first population and the first GDP of each state that are plausible only in another unit."""
+    replaced = _born_of_a_split(view)
     for name in view.scenario.states:
-        found = [*_implausible_figures(view, name)] if view.examines("states", name) else []
+        found = [*_implausible_figures(view, name)] if view.examines("states", name) and name not in replaced else []
         for path, message, remedy in {one[0][2]: one for one in reversed(found)}.values():
             view.tell("wrong-unit", path, message, remedy)
+
+
+def _born_of_a_split(view: LintContext) -> set[str]:
+    """Return the states that get their size from a split when they appear. Their own figures only give the trend."""
+    states = view.scenario.states
+    return {
+        name
+        for event in view.scenario.events.values()
+        for effect in event.do
+        if event.at and event.requires is None and isinstance(split := effect.body(), Split)
+        for name in split.into
+        if name in states and (day := states[name].appears) and event.at <= day
+    }
 
 
 def _implausible_figures(view: LintContext, name: str) -> Iterator[tuple[KeyPath, str, str]]:

@@ -79,7 +79,8 @@ def test_the_table_the_screen_and_the_map_agree_with_the_chronicle(capsys):
 @pytest.mark.parametrize("first", [{}, {"at": [69.1, 37.24]}], ids=["diagram", "map"])
 def test_places_at_one_point_are_drawn_apart_and_their_names_stay_text(first, capsys):
     crisis = road(*(MARKUP + rest for rest in ("", " Long" * 12, "戦" * 40, " 4", " 5")))
-    crisis["places"]["p0"] |= first
+    for name, place in crisis["places"].items():
+        place |= first if name == "p0" or not first else {"at": [68.78, 38.56]}
     what_if(crisis | {"men": 200_000})
     assert MARKUP in screen(capsys, "batch", "mine.yaml", "--runs", 3)
     (front,) = assert_true_of_the_tables(OUT).fronts
