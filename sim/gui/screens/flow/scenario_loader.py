@@ -79,11 +79,16 @@ class ScenarioList:
             built = start_of(id, (), "scripted", False).scenario if id in self.shipped else None
             if built is None or built.start is not None:
                 loaded = load(id)
-                self.warnings[id] = " ".join(map(sentence_of, loaded.warnings))
+                self.warnings[id] = _without_backticks(" ".join(map(sentence_of, loaded.warnings)))
                 built = with_added_crisis(loaded)
             self.loaded[id] = built
         except (ScenarioError, RecordError, ValueError, OSError) as error:
-            self.errors[id] = str(error)
+            self.errors[id] = _without_backticks(str(error))
         except Exception as error:
             traceback.print_exc()
             self.errors[id] = translate("Something went wrong: {error}", error=repr(error))
+
+
+def _without_backticks(text: str) -> str:
+    """The window's font draws a backtick as an accent on the letter before it."""
+    return text.replace("`", "'")
