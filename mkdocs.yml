@@ -11,6 +11,7 @@ hooks:
 watch: [README.md, CHANGELOG.md, scenarios]
 exclude_docs: |
   generate.py
+  generator/
   __pycache__/
 markdown_extensions:
   - toc: {permalink: true}
@@ -53,7 +54,6 @@ nav:
       - reference/answers.md
       - reference/result-files.md
       - formats.md
-      - reference/deprecations.md
   - Project:
       - development.md
       - credits.md

@@ -25,8 +25,6 @@ MARKER = re.compile(r"^<!-- generated: .*", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()([^)#:\s]+)(?=(?:#[^)]*)?\))")
 """The path of a relative link."""
 HOME = "README.md"
-NAMESAKES = {"sim.agents.View", "sim.hindcast.questions.Question", "sim.engine.replay.replay", "sim.order_log.replay"}
-"""Released names that are not the public name of the same spelling."""
 OWN = ("self", "cls")
 WIDTH = 100
 """A longer signature gets one line per argument."""
@@ -41,13 +39,13 @@ def table(head: Iterable[str], rows: Iterable[Iterable[str]]) -> str:
 
 def cli() -> Iterator[str]:
     """Yield a list of the commands, then the description, arguments and options of each, as its function declares them."""
-    from sim.cli.app import GROUPS, LISTED, SHOW, TOPICS
+    from sim.cli.app import COMMANDS, GROUPS, SHOW, TOPICS
     from sim.cli.layout.help_pages import parameters_of, usage_of
 
     for heading, group in GROUPS.items():
         entries = [entry for one in group for entry in (TOPICS if one is SHOW else (one,))]
         yield table((heading, "Purpose"), ((f"[`{one.name}`](#{one.name.replace(' ', '-')})", one.help) for one in entries))
-    for entry in LISTED:
+    for entry in COMMANDS:
         command = importlib.import_module(f"sim.cli.{entry.module}").command
         rows = [
             (
@@ -69,7 +67,7 @@ def as_markdown(text: str) -> str:
 
 
 def python_api() -> Iterator[str]:
-    """Yield an index of the public names, the signature and docstring of each, and the other paths that releases offered."""
+    """Yield an index of the public names, and the signature and docstring of each."""
     from sim._public import PUBLIC, names_of
 
     yield table(("Import from", "Names"), ((f"[`{path}`](#{path.replace('.', '')})", quoted(names_of(path))) for path in PUBLIC))
@@ -84,27 +82,6 @@ def python_api() -> Iterator[str]:
             if not any(value is other for other in described.get(name, ())):
                 yield from describe(name, value)
             described.setdefault(name, []).append(value)
-
-
-def released_paths() -> Iterator[str]:
-    """Yield the other paths and names that earlier releases offered, each with the path to use now."""
-    from sim._aliases import read_table
-    from sim._public import PUBLIC, RELEASED, names_of
-
-    short_paths = {name: path for path in reversed(PUBLIC) for name in names_of(path)}
-    aliases, rows = read_table(), []
-    for path, names in sorted(RELEASED.items()):
-        by_home: dict[str, list[str]] = {}
-        for name in names.split():  # by name, because importing an old path would use up its one warning
-            home = aliases.current(path)
-            home = aliases.names.get(home, {}).get(name, "").rpartition(":")[0] or home
-            has_short_path = name in short_paths and f"{path}.{name}" not in NAMESAKES
-            by_home.setdefault(short_paths[name] if has_short_path else home, []).append(name)
-        for home, own in (by_home or {aliases.current(path): []}).items():
-            rows.append((f"`{path}`", quoted(own) or "The module", "" if home in (path, "sim._shims") else f"`{home}`"))
-    yield "## Python paths of earlier releases\n"
-    yield "These keep working. Those that have moved give a warning, which names the replacement.\n"
-    yield table(("Path", "Names", "Use"), rows)
 
 
 def quoted(names: Iterable[str]) -> str:
@@ -188,24 +165,16 @@ def assignment_of(name: str, value: Any) -> str:
 
 def scenario_format() -> Iterator[str]:
     """Yield the reference of the scenario language."""
-    from sim.authoring.reference import format_reference
+    from docs.generator.scenario_reference import format_reference
 
     yield format_reference()
 
 
 def diagnostics() -> Iterator[str]:
     """Yield the diagnostic codes."""
-    from sim.authoring.reference import diagnostics_reference
+    from docs.generator.scenario_reference import diagnostics_reference
 
     yield diagnostics_reference()
-
-
-def deprecations() -> Iterator[str]:
-    """Yield the deprecated keys and values of scenarios, and the old paths of Python names."""
-    from sim.authoring.reference import deprecated_keys_reference
-
-    yield deprecated_keys_reference()
-    yield from released_paths()
 
 
 def result_files() -> Iterator[str]:
@@ -224,7 +193,6 @@ SECTIONS: dict[str, Callable[[], Iterator[str]]] = {
     "python-api": python_api,
     "scenario-format": scenario_format,
     "diagnostics": diagnostics,
-    "deprecations": deprecations,
     "result-files": result_files,
 }
 

@@ -1,6 +1,6 @@
-"""The list of public names. Everything else in `sim` is internal, and may be renamed or removed without an alias.
+"""The list of public names. Everything else in `sim` is internal, and may be renamed or removed.
 
-The Python reference is generated from this list, and `tests/project/test_public_names.py` compares it with every release.
+The Python reference is generated from this list, and `tests/released/check.py` compares it with the latest release.
 """
 
 import importlib
@@ -11,7 +11,7 @@ from typing import Any
 PUBLIC: dict[str, dict[str, str]] = {
     "sim.model": {
         "sim.model": "AllianceModel start_of State Organisation Seat Relation Charter Procedure Decision OpenDecision Policy "
-        "CouncilRuling Crisis Event Motion Offer Refusal AgentError OrderRefused "
+        "CouncilRuling Crisis Event Motion Offer Refusal AgentError OrderRefused Orders "
         "CRISIS_KINDS DECISION_KINDS EVENT_KINDS MATTERS PARAMETERS",
     },
     "sim.lab": {
@@ -43,58 +43,6 @@ PUBLIC: dict[str, dict[str, str]] = {
     "sim.cli": {"sim.cli": "main"},
 }
 """For each short import path, its names, grouped by the module that provides them."""
-
-RELEASED: dict[str, str] = {
-    "sim.agents": "Charter MEMBER_STATUSES Named Organisation Procedure Relation Seat State VOCABULARY View is_flag quantity",
-    "sim.benchmark.observation": "Observation",
-    "sim.benchmark.runner": "run_benchmark",
-    "sim.benchmark.suites": "SUITES",
-    "sim.cli.app": "COMMANDS app",
-    "sim.compiler": "PLAIN always_inlined call entry rarely_called rule seldom",
-    "sim.engine.run": "AT_AN_ERROR AT_A_FAULT Drained Ruling Run TO_BE_ANSWERED drain",
-    "sim.game.operations": "",
-    "sim.game.order": "Order",
-    "sim.game.review.card_contradictions": "contradictions",
-    "sim.game.saves": "Replayed SaveInfo autosave beginning_of branch_of content_of header_of info laid lay_branches listing "
-    "load next_number remedy replay save",
-    "sim.game.session": "AN_ANSWER AN_EVENT AT_THE_DAY A_FAULT AdvanceResult Advanced Game Order THE_END next_month",
-    "sim.game.storage.autosaves": "autosave",
-    "sim.game.storage.saves": "ENDING Replayed SaveError SaveInfo beginning_of branch_of content_of header_of info laid "
-    "lay_branches listing load next_number remedy replay save",
-    "sim.game.theatres": "chances",
-    "sim.game.turns.baselines": "RandomPlayer autopilot judgement",
-    "sim.game.turns.questions": "IllegalMove KINDS Move Question",
-    "sim.game.turns.search": "Search",
-    "sim.game.turns.table": "Table",
-    "sim.gui.kit.widgets": "bar button chip choice_chip drop_down explain heading key_cap slider tabs term tips_of toggle",
-    "sim.gui.screens.battle.screen": "Battle Operations PANEL can_lead",
-    "sim.gui.screens.common.panel": "Flow body empty_panel head headline nothing say translate",
-    "sim.gui.screens.flow.settings_dialog": "Callable draw_settings settings_dialog",
-    "sim.gui.screens.flow.tutorial": "STATE Tutorial begin",
-    "sim.gui.screens.inspectors.force": "Box force_panel",
-    "sim.gui.settings": "Settings save_settings",
-    "sim.hindcast.questions": "MAIN_FILE Question questions_of read_occasions record_of world_with",
-    "sim.lab": "Unwatched",
-    "sim.mesa.agents": "Charter Organisation Procedure Relation Seat State",
-    "sim.mesa.compat": "Agent AgentSet DataCollector Model clock_of count_ids_weakly next_scheduled restart_clock set_clock",
-    "sim.mesa.model": "AllianceModel Crisis Event Motion OpenDecision OrderRefused Policy Refusal cohesion credibility "
-    "last_day_of member_count open_crisis_count opened seed_of start_of troops_deployed",
-    "sim.model": "cohesion credibility last_day_of member_count open_crisis_count opened seed_of troops_deployed",
-    "sim.order_log": "Orders replay",
-    "sim.orders.order_log": "Orders",
-    "sim.engine.replay": "replay",
-    "sim.play.settings": "kept",
-    "sim.scenario.bytecode.expression_functions": "FUNCTIONS",
-    "sim.scenario.migration.retired": "RETIRED_PARAMETERS",
-    "sim.scenario.models.effects": "EFFECTS Effect EffectBody EffectEntry KEYS bodies choice_in messages",
-    "sim.seats.mcp_server": "tools",
-    "sim.seats.session": "Played SeatSession View",
-    "sim.utils.input_warnings": "InputWarning",
-    "sim.words.kinds": "CRISIS_KINDS DECISION_KINDS EVENT_KINDS MATTERS",
-    "sim.words.theatre": "COMMANDS",
-    "sim.world.parameters": "PARAMETERS",
-}
-"""The other paths and names that a release documented, exported or used in its corpus. They keep working."""
 
 
 def names_of(path: str) -> list[str]:

@@ -12,4 +12,3 @@ if TYPE_CHECKING:  # for editors and type checkers
     from sim.seats.benchmark.summary import Standing, Summary
 
 __getattr__, __dir__, __all__ = export_lazily(__name__)
-__path__: list[str] = []  # Python looks for a released path below this one only if it is a package

@@ -22,14 +22,13 @@ from typing import Any
 
 import polars as pl
 
-from sim.agents.model import AllianceModel, OrderRefused
+from sim.agents.model import AllianceModel
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.failed_runs import require_sound
 from sim.experiments.drivers import batches, partitions, replication
 from sim.experiments.drivers.agents import Agents, with_agents
 from sim.experiments.drivers.comparisons import ComparisonRequest, ComparisonResult, run_comparison, under_both_voting_rules
 from sim.experiments.drivers.display import Display
-from sim.experiments.drivers.display import Unwatched as Unwatched
 from sim.experiments.drivers.hindcasts import run_hindcast
 from sim.experiments.drivers.options import ExecutionOptions, RunOptions, Texts, as_date, as_texts, uncertainty, usable_cores
 from sim.experiments.drivers.parents import compare_batch_with_parent
@@ -38,18 +37,19 @@ from sim.experiments.drivers.result_page import write_result_page
 from sim.experiments.drivers.results import Comparison, Results, Swept, comparison_of, swept_of
 from sim.experiments.drivers.sweeps import SweepRequest, plan_sweep, run_sweep
 from sim.experiments.forecast import runner as forecasts
-from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of
+from sim.experiments.hindcast.questions import questions_of, record_of
 from sim.experiments.hindcast.runner import Hindcast
 from sim.narration.events import event_from_row
 from sim.narration.motions import motion_descriptions
 from sim.narration.narrator import Narrator
 from sim.rules.engine.run import Run
+from sim.rules.orders.order_log import OrderRefused
 from sim.scenario.build import build
 from sim.scenario.errors import ScenarioError
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import unambiguous
 from sim.scenario.record.late_start import build_at_start
-from sim.scenario.record.recorded_decisions import RecordError
+from sim.scenario.record.recorded_decisions import RecordError, read_occasions
 from sim.utils.input_files import protecting_inputs
 from sim.utils.input_warnings import InputWarning
 from sim.utils.user_code import AgentError

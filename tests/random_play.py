@@ -55,7 +55,7 @@ class RandomPlayer:
             if question is None or self.happens("rewind"):
                 self.rewind()
             elif self.happens("switch"):
-                self.table.game.switch(self.random.randrange(len(self.table.game.courses)))
+                self.table.game.switch(self.random.randrange(len(self.table.game.branches)))
                 self.table.refresh()
             elif self.happens("reload"):
                 self.replace(Table.load(self.table.save(self.path, number=1)))

@@ -1,6 +1,6 @@
-# The numbers of the coding rule. CODING.md says in words what each is for; `sim.scenario.record.coding` reads both this file and
+# The numbers of the coding rule. CODING.md says in words what each is for; `assets.recipe.coding` reads both this file and
 # record/ and writes states.yaml, pairs.yaml and disputes.yaml. Written down before any tuning. Change a number here, run
-# `python -m sim.scenario.record.coding`, and say why in the changelog.
+# `python -m assets.recipe.coding`, and say why in the changelog.
 #
 # Every number below that has no source beside it is a model-labelled judgement, made from the meaning of the scale.
 

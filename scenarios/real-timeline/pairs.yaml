@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-# Written by `python -m sim.scenario.record.coding` from record/ and coding.yaml (explained in CODING.md). Do not edit by hand:
+# Written by `python -m assets.recipe.coding` from record/ and coding.yaml (explained in CODING.md). Do not edit by hand:
 # change the rule. The key is `first-second`; `dependence` is the first's on the second, `dependence_back` the other way.
 
 pairs:

@@ -2,8 +2,3 @@
 
 A `State` is a view of one row of the world's tables. Its built-in behaviour is in `sim.rules.judgement`.
 """
-
-from sim._public import RELEASED
-
-# For `import *` in programs of earlier releases. `aliases.txt` supplies these names, and `sim.model` is their documented path.
-__all__ = RELEASED[__name__].split()

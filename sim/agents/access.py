@@ -7,7 +7,6 @@ import numpy as np
 
 from sim.agents.compat import Model
 from sim.agents.observation import Observation, observe
-from sim.agents.old_charter import OLD_FIELDS
 from sim.agents.records import Crisis, Motion, crisis_from_row, motion_from_row
 from sim.agents.states import Organisation, State
 from sim.rules.engine.run import Run
@@ -135,9 +134,6 @@ class WorldAccess(Model):
         Raises:
             OrderRefused: The edit is invalid. Nothing is changed.
         """
-        if table == "charters" and field in OLD_FIELDS and len(row) == 1:
-            setattr(self.organisation(row[0]).charter, field, value)
-            return
         self._take()
         if table in EDITABLE and len(row) == len(sorts := row_names(self.names, table)):
             row = tuple(self.names.state_id(word) if one.sort == "states" else word for one, word in zip(sorts, row, strict=True))

@@ -16,7 +16,7 @@ class Built(NamedTuple):
 
     loaded: weakref.ref[LoadedScenario]
     options: tuple[str, int]
-    warnings: list[tuple[str, ...]]
+    warnings: list[str]
     opening: Opening
 
 

@@ -41,14 +41,9 @@ from sim.agents.compat import (
 from sim.agents.consultation import Consultation
 from sim.agents.news import CouncilRuling, News
 from sim.agents.parameters import ParameterAttributes
-from sim.agents.records import Crisis, Event, Motion, event_from_row
+from sim.agents.records import Event, event_from_row
 from sim.agents.reporters import REPORTERS
-from sim.agents.reporters import cohesion as cohesion
-from sim.agents.reporters import credibility as credibility
-from sim.agents.reporters import member_count as member_count
-from sim.agents.reporters import open_crisis_count as open_crisis_count
-from sim.agents.reporters import troops_deployed as troops_deployed
-from sim.agents.starts import last_day_of, opened, seed_of, start_of, with_parameters
+from sim.agents.starts import last_day_of, opened, seed_of, with_parameters
 from sim.agents.state_classes import StateClasses, classes_by_index, construct_states
 from sim.agents.states import Organisation, State
 from sim.narration.motions import motion_descriptions
@@ -57,7 +52,7 @@ from sim.rules.engine.pool_growth import resized
 from sim.rules.engine.run import Drained, Run
 from sim.rules.orders.dispatch import OpenDecision, decision_from_row
 from sim.rules.orders.edits import Refusal
-from sim.rules.orders.order_log import Desk, NameLookup, OrderRefused, Orders
+from sim.rules.orders.order_log import Desk, NameLookup, Orders
 from sim.scenario.build import Start
 from sim.scenario.models.name_index import Names
 from sim.scenario.portable_start import Opening
@@ -262,6 +257,24 @@ class AllianceModel(WorldAccess, ParameterAttributes):
                 if self._clock_counts_days and clock_of(self) > self.tick:  # an observed clock had moved, and the day failed
                     restart_clock(self, self.tick)
 
+    def replay(self, orders: Orders) -> None:
+        """Give the orders of another run again, each on its day, and stop on the day of the last one.
+
+        Create the model with the scenario, seed and parameters of that run, and without its agents or policies.
+
+        Raises:
+            ValueError: The orders belong to another scenario, or one of them is refused.
+        """
+        if orders.scenario and orders.scenario != self.start.digest:
+            raise ValueError(f"these orders belong to scenario {orders.scenario[:12]}, not to {self.start.digest[:12]}")
+        for number, entry in enumerate([*orders], 1):
+            self.go_to(entry["day"])
+            is_due = self.date.isoformat() == entry["day"]
+            refusal = self._desk.give(entry) if is_due else Refusal(None, f"the run has stopped on {self.date}")
+            if refusal is not None:
+                raise ValueError(f"order {number} of {entry['day']} is refused on replay: {refusal.text}")
+            self._take()
+
     def live(self, end: int) -> Iterator[Drained]:
         """Advance to the ordinal day `end` and yield the raw events and rulings. `Run.live` calls this for a run with agents."""
         with self._living():
@@ -438,6 +451,3 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         self._sit_down()
         self._consultation = Consultation(self, self._run, self.orders, self._state_at)
         self._consultation.news.extend(news)
-
-
-__all__ = ["AllianceModel", "Crisis", "Event", "Motion", "OpenDecision", "OrderRefused", "Policy", "Refusal", "start_of"]

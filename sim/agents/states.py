@@ -7,19 +7,14 @@ status, a decision rule) as names, and flags as bool.
 """
 
 from collections.abc import Collection, Sequence
-from functools import cached_property
 from typing import Any, ClassVar, NoReturn, Protocol, Self, cast
 
 from sim.agents.compat import Agent, Model
 from sim.agents.decisions import Decision
 from sim.agents.news import CouncilRuling, Offer
-from sim.agents.old_charter import old_attributes
 from sim.agents.protocols import ModelView
 from sim.agents.records import Crisis
-from sim.agents.views import VOCABULARY as VOCABULARY
 from sim.agents.views import View
-from sim.agents.views import is_flag as is_flag
-from sim.agents.views import quantity as quantity
 from sim.rules.orders.edits import Refusal
 from sim.rules.vocab import kinds
 from sim.rules.world.tables.polity import CHARTERS, ORGANISATIONS, PAIRS, PROCEDURES, SEATS, STATES
@@ -111,8 +106,6 @@ class State(Named):
             raise AttributeError(f"the model reads {name} from the class; define it in the class body, not on an instance")
         if name in RESERVED and (name not in self._stored or vars(self).get(name, value) != value):
             raise AttributeError(f"State uses the name {name!r} itself; give an attribute of your own another name")
-        if name == "number" and type(self) is State:
-            raise AttributeError("number is the state's random key and cannot be changed")
         super().__setattr__(name, value)
 
     def decide(self, decision: Decision) -> str | None:
@@ -219,13 +212,6 @@ class State(Named):
         """Return its id, status, stability and readiness."""
         return f"<State {self.code}: {self.status}, stability {self.stability:.2f}, readiness {self.readiness:.2f}>"
 
-
-# Not a property: agents of 0.2.0 may keep a `number` of their own, which hides this one.
-_field = vars(State)["number"]
-_number = cached_property(_field.fget)
-_number.__doc__ = _field.__doc__
-_number.__set_name__(State, "number")
-setattr(State, "number", _number)  # noqa: B010
 
 RESERVED = frozenset(
     {*State._stored, "table", "order", "seat", "towards", "affinity_to", "dependence_on", "fear_of"}
@@ -376,10 +362,6 @@ class Charter(View):
     def __repr__(self) -> str:
         """Return the organisation's id."""
         return f"<Charter of {self.organisation.code}>"
-
-
-for _name, _attribute in old_attributes().items():
-    setattr(Charter, _name, _attribute)
 
 
 class Procedure(View):

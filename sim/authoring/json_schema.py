@@ -8,7 +8,6 @@ import json
 from typing import Any
 
 from sim.authoring.schema_definitions import EFFECT_LISTS, build_definitions
-from sim.authoring.schema_deprecations import add_deprecated
 from sim.authoring.shared_definitions import Schema, map_children, name_in, refer, with_shared
 from sim.scenario.models.effects import EFFECTS
 
@@ -17,6 +16,7 @@ PART = "Part"
 """Name suffix of the relaxed definitions, which have no required keys."""
 KEY_DEPTH = 4
 """How deeply a scenario key is nested: `$defs`, a definition, `properties`, the key."""
+DEMANDS = ("required", "minProperties")
 ELSEWHERE = ("include", "extends")
 """Keys of a main file that mark it as partial."""
 
@@ -24,7 +24,6 @@ ELSEWHERE = ("include", "extends")
 def scenario_schema() -> dict[str, Any]:
     """Return the complete JSON Schema."""
     definitions = build_definitions()
-    add_deprecated(definitions)
     # Lists of effects are never merged, so each effect must be complete.
     kept = _whole_anywhere(definitions, {*EFFECT_LISTS, *(body.__name__ for body in EFFECTS), "Parameters"})
     definitions |= {f"{name}{PART}": _part(name, one, kept) for name, one in definitions.items() if name not in kept}
@@ -81,9 +80,6 @@ def _part(name: str, definition: Schema, kept: set[str]) -> Schema:
 
 def _relaxed(node: Schema, kept: set[str]) -> Schema:
     """Return a copy with no required keys, whose references point to the other relaxed definitions."""
-    dropped = ["required", "minProperties"]
-    if any("else" in part for part in node.get("allOf", ())):  # a key is required unless its former name is given
-        dropped.append("allOf")
-    relaxed = map_children({key: value for key, value in node.items() if key not in dropped}, lambda child: _relaxed(child, kept))
+    relaxed = map_children({key: value for key, value in node.items() if key not in DEMANDS}, lambda child: _relaxed(child, kept))
     name = name_in(node)
     return relaxed | refer(f"{name}{PART}") if name and name not in kept else relaxed

@@ -46,7 +46,10 @@ def build_definitions() -> dict[str, Schema]:
     named = {name: alternatives(node) for name, node in types.items()} | _list_wrappers(raw)
     definitions = {model.__name__: _name_types(raw[model.__name__], named) for model in models()}
     for model in models():
-        _describe_keys(model, definitions[model.__name__]["properties"])
+        keys = definitions[model.__name__]["properties"]
+        _describe_keys(model, keys)
+        for old in [key for key, node in keys.items() if node.get("old")]:
+            del keys[old]
     for body in EFFECTS:
         definitions[body.__name__]["description"] += f"\n\n{body.example}"
     _narrow_keys(definitions)

@@ -9,7 +9,7 @@ from typing import Any
 Schema = dict[str, Any]
 ANNOTATIONS = ("description", "default")
 """Keywords that stay beside the reference, because they differ between the uses of one subschema."""
-OF_A_KEY = (*ANNOTATIONS, "deprecated")
+OF_A_KEY = (*ANNOTATIONS, "old")
 SHORTEST = 60
 """Characters of JSON below which a reference would save nothing."""
 

@@ -8,13 +8,8 @@ from typing import NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.merging.extends import parents_of
-from sim.scenario.migration.old_paths import DRAFT_KEYS as DRAFT_KEYS
 from sim.scenario.migration.retired import retired_key_warnings
-from sim.scenario.migration.upgrade import DRAFT as DRAFT
-from sim.scenario.migration.upgrade import STEPS as STEPS
-from sim.scenario.migration.upgrade import MigrationStep as MigrationStep
-from sim.scenario.migration.upgrade import format_of as format_of
-from sim.scenario.migration.upgrade import upgrade_texts
+from sim.scenario.migration.upgrade import format_of, upgrade_texts
 from sim.scenario.reader.discovery import find, path_named
 from sim.scenario.reader.formats import FIRST_WITH_NEW_KEYS
 from sim.scenario.reader.merged_source import included_files

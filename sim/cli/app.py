@@ -5,7 +5,6 @@ Imports are lazy because `--help` and usage errors must be instant, while numba,
 
 import importlib
 import io
-import sys
 from collections.abc import Iterator, Mapping, Sequence
 from difflib import get_close_matches
 from types import MappingProxyType
@@ -17,9 +16,7 @@ from typer.core import TyperCommand, TyperGroup
 from sim import __version__
 from sim.cli.common import DONE, report_failure, telling
 from sim.cli.layout.help_pages import HELP, command_page, page, usage_of
-from sim.cli.old_forms import modernise
 from sim.cli.output import page_width, print_notice, show
-from sim.utils.deprecation import report_deprecations
 from sim.utils.input_files import protecting_inputs
 
 PROGRAM = "article4"
@@ -38,8 +35,8 @@ SHOW = CommandEntry("show", "", "Print rules, voting power, a merged scenario or
 TOPICS = (
     CommandEntry("show rules", "commands.rules", "An organisation's law, the CSTO's articles, or the parameters."),
     CommandEntry("show power", "commands.power", "Each member's voting power under its council's rules."),
-    CommandEntry("show scenario", "commands.resolve", "A scenario merged with its parents, or the origin of a value."),
-    CommandEntry("show description", "commands.describe", "A scenario described for a paper, following the ODD protocol."),
+    CommandEntry("show scenario", "commands.scenario", "A scenario merged with its parents, or the origin of a value."),
+    CommandEntry("show description", "commands.description", "A scenario described for a paper, following the ODD protocol."),
     CommandEntry("show schema", "commands.schema", "The JSON Schema of scenario files, for editors."),
 )
 GROUPS: dict[str, tuple[CommandEntry, ...]] = {
@@ -79,19 +76,7 @@ GROUPS: dict[str, tuple[CommandEntry, ...]] = {
     ),
 }
 """The commands of `--help` by heading, the main ones first."""
-ALIASES = (
-    CommandEntry("why-not", "commands.why_not", "An older name of `article4 explain --conditions`."),
-    CommandEntry("test", "commands.test", "An older name of `article4 check --expect`."),
-    CommandEntry("pack-world", "commands.pack_world", "An older name of `article4 pack`."),
-    *(
-        CommandEntry(topic.module.rpartition(".")[2], topic.module, f"An older name of `article4 {topic.name}`.")
-        for topic in TOPICS
-    ),
-)
-"""Released names, which work as before but are not listed."""
-LISTED = tuple(entry for group in GROUPS.values() for one in group for entry in (TOPICS if one is SHOW else (one,)))
-"""What the manual describes."""
-COMMANDS: tuple[CommandEntry, ...] = (*LISTED, *ALIASES)
+COMMANDS = tuple(entry for group in GROUPS.values() for one in group for entry in (TOPICS if one is SHOW else (one,)))
 """Every command that has a module. The name of a topic of `show` has two words."""
 IN_PLACE = ("upgrade", "translate", "play", "seat")
 """The commands that may replace a file that they read: a scenario, a catalogue, or a save at the player's wish."""
@@ -132,8 +117,6 @@ def _built(entry: CommandEntry) -> Any:
 
         def format_help(self, ctx: Any, formatter: Any) -> None:
             formatter.write(command_page(ctx.command_path, function, _help_width()))
-            if entry in ALIASES:
-                formatter.write(f"\n{entry.help}\n")
 
     alone = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)
     alone.command(entry.name, cls=Command)(telling(function if entry.name in IN_PLACE else protecting_inputs()(function)))
@@ -166,9 +149,9 @@ class LazyGroup(TyperGroup):
         formatter.write(page(usage, description, {**sections, "Options": self.options}, _help_width()))
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
-        """Find the command. For an unknown one, suggest only names that `--help` lists."""
+        """Find the command. For an unknown one, suggest the closest, with the topics of `show`."""
         if args[0] not in set(self.commands) and not args[0].startswith("-"):
-            names = {one.name.split()[-1]: one.name for one in (*LISTED, SHOW) if one.name.startswith(self.prefix)}
+            names = {one.name.split()[-1]: one.name for one in (*COMMANDS, SHOW) if one.name.startswith(self.prefix)}
             hints = [f" Did you mean '{names[word]}'?" for word in get_close_matches(args[0], names, 1)]
             ctx.fail(f"No such command {args[0]!r}.{''.join(hints)}")
         return super().resolve_command(ctx, args)
@@ -214,11 +197,8 @@ def article4(
 def run_command_line(arguments: Sequence[str] | None) -> int:
     """Run a command line (the process's own if None) and return the exit code (see `sim.cli.common`)."""
     try:
-        with report_deprecations(print_notice):
-            given = sys.argv[1:] if arguments is None else list(arguments)
-            current = modernise(given)
-            # Without `args`, Click reads the process's command line itself and expands wildcards on Windows.
-            typer.main.get_command(app)(args=None if arguments is None and current == given else current, prog_name=PROGRAM)
+        # Without `args`, Click reads the process's command line itself and expands wildcards on Windows.
+        typer.main.get_command(app)(args=None if arguments is None else list(arguments), prog_name=PROGRAM)
     except SystemExit as end:
         return end.code if isinstance(end.code, int) else int(end.code is not None)
     except OSError as error:  # nobody reads what `--help` or the version say, or it has no room

@@ -369,6 +369,3 @@ class Game(GameReadings):
         self.branches, self.branch = branches, branches[number]
         self._return_to(frame)
         self._update_tip()
-
-
-__all__ = ["AN_ANSWER", "AN_EVENT", "AT_THE_DAY", "A_FAULT", "THE_END", "AdvanceResult", "Game", "next_month"]

@@ -42,7 +42,6 @@ import pygame  # noqa: E402
 
 from sim.gui import display  # noqa: E402
 from sim.gui.background import drawing_frame, rank_below_drawing  # noqa: E402
-from sim.gui.display import SMALLEST as SMALLEST  # noqa: E402
 from sim.gui.i18n import choose, translate  # noqa: E402
 from sim.gui.kit.core import Ui  # noqa: E402
 from sim.gui.kit.fonts import can_draw, forget_measurements  # noqa: E402

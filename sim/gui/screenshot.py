@@ -39,11 +39,6 @@ PATIENCE = 900.0
 BEATS = {"appeal": APPEAL, "vote": ROLL_CALL, "deployment": DEPLOYMENT, "outcome": OUTCOME}
 RECENT = 7
 """The days after a beat for which it is the spectator's screen."""
-LESSONS = {
-    "stakes": 1, "answer": 1, "two": 1, "month": 1, "veto": 2, "visit": 3, "deal": 3, "rival": 4, "bill": 5, "promise": 5,
-    "word": 5, "summit": 6, "crisis": 7, "call": 7, "fight": 7, "ruling": 8, "council": 8, "contingent": 8, "refusal": 8,
-}  # fmt: skip
-"""The screen of the tutorial for each lesson of earlier releases."""
 
 
 def show_picker(app: App, wanted: ScreenshotRequest, bookmark: str) -> OpeningScreen:
@@ -66,11 +61,11 @@ def show_briefing(app: App, wanted: ScreenshotRequest, bookmark: str) -> None:
 
 def show_tutorial(app: App, _wanted: ScreenshotRequest, step: str) -> None:
     """Show the tutorial's screen with a number from 1, or its last, giving the first answer to each question before it."""
-    if step and step not in LESSONS and not (step.isdecimal() and int(step) >= 1):
+    if step and not (step.isdecimal() and int(step) >= 1):
         raise ValueError(f"the tutorial has no screen {step!r}; give a number from 1, as in tutorial:2")
     app.push(screen := play_screen(app, begin()))
     screen.view.schedule.routine_until = 0
-    for _ in range((LESSONS.get(step) or int(step or 1)) - 1):
+    for _ in range(int(step or 1) - 1):
         app.settle(2)
         if screen.round is None or app.top is not screen:
             break

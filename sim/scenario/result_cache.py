@@ -24,7 +24,6 @@ from sim.scenario.reader.discovery import MAIN_FILE, find_parent, shipped
 from sim.scenario.watched_files import WatchedFiles, files_beside
 from sim.utils.asset_paths import asset_folder
 from sim.utils.cache_dirs import prune_oldest, read_checksummed, usable_folder, write_checksummed
-from sim.utils.deprecation import warn_deprecated
 from sim.utils.file_digests import digest_of_content
 from sim.utils.input_files import note_input
 from sim.utils.input_warnings import recording_warnings, warn_about_input
@@ -83,7 +82,7 @@ class Entry(NamedTuple):
 
     sources: Sources
     digest: bytes
-    warnings: list[tuple[str, ...]]
+    warnings: list[str]
     result: Any
 
 
@@ -135,10 +134,10 @@ def cached_result(
     return entry.result
 
 
-def repeat_warnings(warnings: list[tuple[str, ...]]) -> None:
+def repeat_warnings(warnings: list[str]) -> None:
     """Issue again the warnings that `recording_warnings` has collected."""
     for warning in warnings:
-        warn_deprecated(*warning) if len(warning) == 2 else warn_about_input(*warning)
+        warn_about_input(warning)
 
 
 def forget() -> None:

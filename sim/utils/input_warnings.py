@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any
 
-_records: ContextVar[tuple[list[tuple[str, ...]], ...]] = ContextVar("records", default=())
+_records: ContextVar[tuple[list[str], ...]] = ContextVar("records", default=())
 
 
 class InputWarning(UserWarning):
@@ -15,20 +15,15 @@ class InputWarning(UserWarning):
 
 def warn_about_input(message: str) -> None:
     """Issue an `InputWarning`."""
-    record_warning(message)
+    for record in _records.get():
+        record.append(message)
     warnings.warn(message, InputWarning, stacklevel=2)
 
 
-def record_warning(*arguments: str) -> None:
-    """Add the arguments of `warn_about_input` or `warn_deprecated` to the lists of `recording_warnings`."""
-    for record in _records.get():
-        record.append(arguments)
-
-
 @contextmanager
-def recording_warnings() -> Generator[list[tuple[str, ...]]]:
+def recording_warnings() -> Generator[list[str]]:
     """Collect this thread's warnings, so that a cached result can repeat them. They are issued as usual."""
-    record: list[tuple[str, ...]] = []
+    record: list[str] = []
     token = _records.set((*_records.get(), record))
     try:
         yield record

@@ -5,9 +5,9 @@ from datetime import date, timedelta
 from functools import cache
 
 import pytest
+from replaying import replay
 
 from sim.model import AgentError, AllianceModel, State, start_of
-from sim.rules.engine.replay import replay
 from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended

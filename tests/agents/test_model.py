@@ -14,14 +14,15 @@ import mesa
 import numpy as np
 import pytest
 from brief import python
+from replaying import replay
 
 from sim.agents import model
 from sim.agents import states as agents
-from sim.agents.model import AllianceModel, OrderRefused, seed_of, start_of
+from sim.agents.model import AllianceModel, seed_of
+from sim.agents.starts import start_of
 from sim.agents.states import Charter, Organisation, Procedure, Relation, Seat, State
-from sim.rules.engine.replay import replay
 from sim.rules.engine.run import Run
-from sim.rules.orders.order_log import Orders
+from sim.rules.orders.order_log import OrderRefused, Orders
 from sim.rules.vocab import kinds
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -583,7 +584,7 @@ def test_only_the_edge_imports_mesa():
 
 @pytest.mark.extended
 def test_the_engine_runs_without_mesa():
-    code = "import sys, sim.rules.engine.replay, sim.experiments.batch.worker, sim.scenario.build; print('mesa' in sys.modules)"
+    code = "import sys, sim.rules.engine.run, sim.experiments.batch.worker, sim.scenario.build; print('mesa' in sys.modules)"
     done = subprocess.run(python(code), cwd=ROOT, capture_output=True, text=True, check=True)
     assert done.stdout.strip() == "False"
 

@@ -9,11 +9,11 @@ from functools import cache
 
 import numpy as np
 import pytest
+from replaying import replay
 from worlds.many_states import many_states
 
 from sim.agents.decisions import KINDS
 from sim.model import AgentError, AllianceModel, State, start_of
-from sim.rules.engine.replay import replay
 from sim.rules.engine.run import Run
 from sim.rules.orders.order_log import Orders
 from sim.rules.vocab import kinds, questions

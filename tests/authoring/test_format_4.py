@@ -109,12 +109,6 @@ def test_an_old_mod_changes_and_removes_parts_of_a_new_parent(old):
         write_all(upgraded(str(path)))
 
 
-def test_an_old_path_still_sets_its_value(old):
-    with pytest.warns(DeprecationWarning, match="use `(cards.gate.if|states.BET.capital.at.1)`"):
-        scenario = load(old, ["cards.gate.when=year > 2000", "states.BET.capital.latitude=40"]).scenario
-    assert (scenario.cards["gate"].when, scenario.states["BET"].capital.latitude) == ("year > 2000", 40)
-
-
 def test_an_old_key_in_a_new_file_works_with_a_warning_that_upgrade_removes(old):
     path = mod(old, "events: {riot: {requires: year > 2005}}")
     assert load(path).scenario.events["riot"].requires == "year > 2005"

@@ -51,7 +51,7 @@ def test_a_mod_is_found_extended_and_packed_with_its_child(packaging):
     install(PACKAGINGS[packaging] | {"dry/scenario.yaml": DRY})
     Path("valley").mkdir()  # such as a folder of results
     assert [one.id for one in installed()] == ["dry", "valley"] and load("valley").scenario.id == "valley"
-    assert main(["pack-world", "dry"]) == 0
+    assert main(["pack", "dry"]) == 0
     shutil.rmtree("scenarios")
     assert load("dry.article4world").scenario.variables["rain"] == 7
 

@@ -8,10 +8,9 @@ import pytest
 from jsonschema import Draft202012Validator
 from pydantic import ValidationError
 
+from docs.generator.reference_examples import EXAMPLE
 from sim.authoring.json_schema import scenario_schema, schema_text
-from sim.authoring.reference_examples import EXAMPLE
 from sim.authoring.schema_definitions import build_definitions
-from sim.authoring.schema_deprecations import add_deprecated
 from sim.authoring.shared_definitions import with_shared
 from sim.cli import main
 from sim.rules.vocab.hooks import HOOKS
@@ -22,7 +21,6 @@ from sim.scenario.models.charters import Charter
 from sim.scenario.models.effects import EFFECTS
 from sim.scenario.reader.cache import read
 from sim.scenario.reader.discovery import SCHEMA_FILE
-from sim.scenario.reader.renamed_keys import KINDS, REUSED
 from sim.scenario.reader.strict_yaml import read_text
 
 pytestmark = pytest.mark.extended
@@ -36,12 +34,6 @@ HEADER = "# yaml-language-server: $schema="
 def validator() -> Draft202012Validator:
     """What an editor checks files with."""
     return Draft202012Validator(scenario_schema())
-
-
-@cache
-def current_validator() -> Draft202012Validator:
-    """A validator that also refuses what an editor would mark as deprecated."""
-    return Draft202012Validator(json.loads(schema_text().replace('"deprecated": true', '"not": {}')))
 
 
 def is_valid(text: str, judge: Draft202012Validator | None = None) -> bool:
@@ -96,11 +88,11 @@ def test_every_shipped_file_names_the_schema_and_keeps_to_it(path):
     first = path.read_text(encoding="utf-8").splitlines()[0]
     assert first.startswith(HEADER), f"{path} begins with {first!r}"
     assert (path.parent / first.removeprefix(HEADER)).resolve() == SCENARIOS / SCHEMA_FILE
-    assert complaints(path, current_validator()) == []
+    assert complaints(path) == []
 
 
 def test_the_example_of_the_reference_keeps_to_it():
-    assert complaints(EXAMPLE, current_validator()) == []
+    assert complaints(EXAMPLE) == []
 
 
 @pytest.mark.parametrize("path", sorted((ROOT / "tests/worlds").glob("*.yaml")), ids=lambda path: path.name)
@@ -161,7 +153,7 @@ def test_every_effect_is_offered_once_with_a_valid_example():
     assert [name for name in definitions if "__" in name] == []
     for body in EFFECTS:
         assert definitions[body.__name__]["description"].endswith(body.example)
-        assert is_valid(f"events: {{a: {{do: [{{{body.example}}}]}}}}", current_validator()), body.example
+        assert is_valid(f"events: {{a: {{do: [{{{body.example}}}]}}}}"), body.example
 
 
 @pytest.mark.parametrize("effect", ["{}", "{if: x}", "{cancel: {}}", "{cancel: {event: a}, appear: {state: A}}", "{feast: {}}"])
@@ -178,15 +170,6 @@ def test_released_files_of_formats_2_and_3_keep_to_it():
             assert complaints(path) == [], path
 
 
-def test_each_former_key_is_deprecated_and_names_its_successor():
-    definitions = build_definitions()
-    add_deprecated(definitions)
-    for name in KINDS.keys() & definitions.keys():
-        for old, new in KINDS[name].renamed.items():
-            node = definitions[name]["properties"][old]
-            assert (name, old) == REUSED or (node["deprecated"] and f"`{new}" in node["deprecationMessage"])
-
-
 @pytest.mark.parametrize(
     "text",
     [
@@ -198,17 +181,8 @@ def test_each_former_key_is_deprecated_and_names_its_successor():
         "states: {A: {capital: {latitude: 3}}}",
     ],
 )
-def test_an_old_form_is_valid_but_deprecated(text):
-    assert is_valid(text) and not is_valid(text, current_validator())
-
-
-@pytest.mark.parametrize(
-    ("keys", "is_enough"),
-    [({"at": [1, 2]}, True), ({"longitude": 1, "latitude": 2}, True), ({"latitude": 2}, False), ({}, False)],
-)
-def test_a_required_key_can_have_either_name(keys, is_enough):
-    capital = Draft202012Validator({"$ref": "#/$defs/Capital", "$defs": validator().schema["$defs"]})
-    assert capital.is_valid({"name": "Nor", **keys}) == is_enough
+def test_an_old_form_is_marked(text):
+    assert not is_valid(text)
 
 
 @pytest.mark.parametrize("states", ["the-six", "[the-six]", "[A, the-six]"])
@@ -239,12 +213,12 @@ def test_conditions_voting_rules_parents_and_hooks_are_completed():
 
 
 def test_the_command_writes_what_is_shipped(tmp_path, capsys):
-    assert main(["schema", "--out", str(tmp_path / "s.json")]) == 0
+    assert main(["show", "schema", "--out", str(tmp_path / "s.json")]) == 0
     assert (tmp_path / "s.json").read_text(encoding="utf-8") == schema_text()
     capsys.readouterr()
     assert main(["schema"]) == 0
     assert json.loads(capsys.readouterr().out)["title"] == "An Article 4 scenario"
-    assert main(["schema", "--out", str(tmp_path / "no" / "s.json")]) == 1
+    assert main(["show", "schema", "--out", str(tmp_path / "no" / "s.json")]) == 1
 
 
 def test_a_repeated_subschema_is_written_once_and_keeps_its_descriptions():

@@ -8,12 +8,12 @@ import pytest
 from project.gate.cases import variants_for_release
 
 from sim.authoring.checks.check import report
-from sim.authoring.upgrade import DRAFT_KEYS, STEPS, upgraded
+from sim.authoring.upgrade import upgraded
 from sim.cli import main
 from sim.rules.engine.run import Run
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.scenario.models.effects import KEYS
+from sim.scenario.migration.upgrade import STEPS
 from sim.scenario.reader.discovery import SCHEMA_FILE, scenario_folder, shipped
 from sim.scenario.reader.formats import FORMAT
 
@@ -32,7 +32,7 @@ def test_a_new_world_is_clean_and_lives_and_tells_its_story(tmp_path, capsys):
         run = Run(build(load(folder), crises=crises), 1)
         run.finish()
         assert run.fault is None
-    assert main(["test", str(folder), "--quiet"]) == 0
+    assert main(["check", "--expect", str(folder), "--quiet"]) == 0
     assert load(folder).scenario.id == "my-world"
 
 
@@ -111,7 +111,7 @@ def test_the_flat_result_loads_to_the_same_world(tmp_path, capsys):
     assert main(["new", "one", "--into", str(tmp_path)]) == 0
     assert main(["new", "two", "--from", str(tmp_path / "one"), "--into", str(tmp_path)]) == 0
     capsys.readouterr()
-    assert main(["resolve", str(tmp_path / "two")]) == 0
+    assert main(["show", "scenario", str(tmp_path / "two")]) == 0
     flat = tmp_path / "flat.yaml"
     flat.write_text(capsys.readouterr().out, encoding="utf-8")
     whole, again = build(load(tmp_path / "two")), build(load(flat))
@@ -125,17 +125,17 @@ def test_where_a_value_came_from_is_told_step_by_step(tmp_path, capsys):
         file.write("organisations: {PACT: {charter: {votes: {aid: 2/3}}}}\n")
     capsys.readouterr()
     path = "organisations.PACT.charter.votes.aid"
-    assert main(["resolve", str(tmp_path / "two"), "--why", path, "--set", f"{path}=unanimity"]) == 0
+    assert main(["show", "scenario", str(tmp_path / "two"), "--why", path, "--set", f"{path}=unanimity"]) == 0
     lines = capsys.readouterr().out.splitlines()
     assert lines[0] == path
     assert "one/scenario.yaml line" in lines[1] and lines[1].endswith('given "majority"')
     assert "two/scenario.yaml line" in lines[2] and lines[2].endswith('given "2/3"')
     assert lines[3].startswith(" -> --set")
-    assert main(["resolve", str(tmp_path / "two"), "--why", path, "--json"]) == 0
+    assert main(["show", "scenario", str(tmp_path / "two"), "--why", path, "--json"]) == 0
     assert [step["stands"] for step in json.loads(capsys.readouterr().out)["steps"]] == [False, True]
-    assert main(["resolve", str(tmp_path / "two"), "--why", "states.MID.readiness"]) == 0
+    assert main(["show", "scenario", str(tmp_path / "two"), "--why", "states.MID.readiness"]) == 0
     assert capsys.readouterr().out.splitlines()[1] == " -> nowhere: not set, so the default applies: 0.3"
-    assert main(["resolve", str(tmp_path / "two"), "--why", "states.MID.stabilty"]) == 1
+    assert main(["show", "scenario", str(tmp_path / "two"), "--why", "states.MID.stabilty"]) == 1
     assert 'did you mean "stability"' in capsys.readouterr().err
 
 
@@ -143,23 +143,23 @@ OLD_CHARTER = """    charter:
       instruments: [consultation, statement, mission, material_aid, rapid_reaction_force, collective_defence]
       tasks: [repel_aggression, counter_terror]  # what the force is for
       council:
-        use_of_force: {rule: consensus, minimum_present: 0.66 }
+        use_of_force: {rule: consensus, quorum: 0.66 }
         aid: {rule: simple_majority}
 
 """
 BEFORE, AFTER = MINIMAL[: MINIMAL.index("    charter:")], MINIMAL[MINIMAL.index("units:") :]
-DRAFT = f"{BEFORE}{OLD_CHARTER}{AFTER}".replace("format: 2\n", "").replace(
-    "pairs:", "map: {lon0: 40.0, lat0: 50.0}  # seen from the river\npairs:"
+FORMAT_1 = f"{BEFORE}{OLD_CHARTER}{AFTER}".replace("format: 2\n", "format: 1\n").replace(
+    "pairs:", "map: {longitude: 40.0, latitude: 50.0}  # seen from the river\npairs:"
 )  # fmt: skip
 
 
-def test_a_draft_is_upgraded_and_its_comments_stay(tmp_path, capsys):
+def test_format_1_is_upgraded_and_its_comments_stay(tmp_path, capsys):
     path = tmp_path / "world.yaml"
-    path.write_text(DRAFT, encoding="utf-8")
+    path.write_text(FORMAT_1, encoding="utf-8")
     assert main(["upgrade", str(path), "--dry-run"]) == 0
     shown = capsys.readouterr().out
-    assert path.read_text(encoding="utf-8") == DRAFT
-    assert "+map: {longitude: 40.0, latitude: 50.0}  # seen from the river" in shown
+    assert path.read_text(encoding="utf-8") == FORMAT_1
+    assert "+format: 9" in shown
     assert main(["upgrade", str(path)]) == 0
     assert "17 changes" in capsys.readouterr().out
     text = path.read_text(encoding="utf-8")
@@ -172,17 +172,17 @@ def test_a_draft_is_upgraded_and_its_comments_stay(tmp_path, capsys):
 
 
 def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
-    main_text = DRAFT[: DRAFT.index("states:")].replace("id: minimal", "format: 0 # a draft\nid: minimal\ninclude: [rest.yaml]")
+    main_text = FORMAT_1[: FORMAT_1.index("states:")].replace("format: 1", "format: 1 # old\ninclude: [rest.yaml]")
     (tmp_path / "scenario.yaml").write_text(main_text, encoding="utf-8")
-    (tmp_path / "rest.yaml").write_text(DRAFT[DRAFT.index("states:") :], encoding="utf-8")
+    (tmp_path / "rest.yaml").write_text(FORMAT_1[FORMAT_1.index("states:") :], encoding="utf-8")
     found = upgraded(str(tmp_path))
     assert [len(one.changes) for one in found] == [3, 14]
     assert main(["upgrade", str(tmp_path)]) == 0
-    assert "format: 9 # a draft" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
+    assert "format: 9 # old" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
     assert load(tmp_path).scenario.organisations["PACT"].charter.votes["use_of_force"].quorum == 0.66
 
 
-@pytest.mark.parametrize("text", ["format: 99\nid: a\n", "format: one\nid: a\n", "- a\n", "a: [\n"])
+@pytest.mark.parametrize("text", ["id: a\n", "format: 0\n", "format: 99\nid: a\n", "format: one\nid: a\n", "- a\n", "a: [\n"])
 def test_what_cannot_be_upgraded_is_told_and_left_alone(text, tmp_path, capsys):
     path = tmp_path / "world.yaml"
     path.write_text(text, encoding="utf-8")
@@ -192,23 +192,8 @@ def test_what_cannot_be_upgraded_is_told_and_left_alone(text, tmp_path, capsys):
     assert [one.name for one in tmp_path.iterdir()] == ["world.yaml"]
 
 
-def test_a_key_in_quotes_is_left_to_its_author(tmp_path, capsys):
-    path = tmp_path / "world.yaml"
-    path.write_text(DRAFT.replace("lon0:", '"lon0":'), encoding="utf-8")
-    assert main(["upgrade", str(path)]) == 1
-    assert "change it manually" in capsys.readouterr().err
-
-
-def test_there_is_a_step_from_each_older_format_and_new_names_exist():
-    from sim.scenario.models.introspection import SCENARIO
-
-    assert [step.of for step in STEPS] == list(range(FORMAT))
-    stars = {"organisations": "PACT", "council": "aid", "events": "raid", "do": 0}
-    for pattern, name in (one for one in DRAFT_KEYS if "council" not in one[0]):  # format 2 has votes instead
-        path = tuple(stars[pattern[place - 1]] if part == "*" else part for place, part in enumerate(pattern[:-1]))
-        shape = SCENARIO.at(path)
-        names = KEYS if "do" in pattern else shape.key_names()
-        assert name in names, pattern
+def test_there_is_a_step_from_each_older_format():
+    assert [step.of for step in STEPS] == list(range(1, FORMAT))
 
 
 def test_the_shipped_worlds_are_of_the_present_format():
@@ -267,16 +252,6 @@ def test_a_world_of_format_1_that_extends_a_shipped_one_says_what_it_said(tmp_pa
     strict, wide = (load(path, found.expect[name].set).scenario.organisations["CSTO"].charter for name in found.expect)
     assert (strict.other_alliances, strict.votes["aid"].rule) == ("none", "unanimity")
     assert "force" in wide.in_case_of["revolt"].may and wide.in_case_of["trafficking"] == now.in_case_of["trafficking"]
-
-
-def test_names_of_drafts_under_set_are_exchanged_too(tmp_path):
-    path = tmp_path / "world.yaml"
-    said = '"map.lon0=3", "organisations.PACT.charter.council.aid.minimum_present=0.7"'
-    story = f'expect: {{seen: {{share: "true", at_least: 0, set: [{said}]}}}}\n'
-    path.write_text(DRAFT + story, encoding="utf-8")
-    assert main(["upgrade", str(path)]) == 0
-    found = load(path, load(path).scenario.expect["seen"].set).scenario
-    assert (found.map.longitude, found.organisations["PACT"].charter.votes["aid"].quorum) == (3.0, 0.7)
 
 
 def test_an_amendment_set_for_an_expectation_is_left_to_its_author(tmp_path, capsys):

@@ -5,7 +5,7 @@ from copy import deepcopy
 
 import pytest
 
-from sim.authoring.reference_examples import EXAMPLE
+from docs.generator.reference_examples import EXAMPLE
 from sim.scenario.load import examine_text
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.strict_yaml import read_text

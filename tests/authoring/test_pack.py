@@ -32,10 +32,10 @@ def packed(folder: Path, files: dict[str, str | zipfile.ZipInfo]) -> Path:
 @pytest.mark.parametrize("world", [str(STRAITS), "fourteen-votes", "ballot-2010"])
 def test_a_packed_world_is_the_same_world(world, tmp_path, capsys):
     file = tmp_path / "a world.article4world"
-    assert main(["pack-world", world, "--out", str(file)]) == 0
+    assert main(["pack", world, "--out", str(file)]) == 0
     assert "article4 play" in capsys.readouterr().err
     before = file.read_bytes()
-    assert main(["pack-world", world, "--out", str(file)]) == 0 and file.read_bytes() == before
+    assert main(["pack", world, "--out", str(file)]) == 0 and file.read_bytes() == before
     file = file.rename(tmp_path / "renamed by a mail program.zip")
     assert build(load(file)).digest == build(load(world)).digest
     assert main(["check", str(file), "--quiet"]) == 0
@@ -49,7 +49,7 @@ def test_a_single_file_is_packed_with_what_it_uses(tmp_path, monkeypatch):
     Path("parent.yaml").write_text(MINIMAL, encoding="utf-8")
     Path("README.md").write_text("of something else", encoding="utf-8")
     Path("child.yaml").write_text("format: 2\nid: child\ntitle: C\nextends: parent\n", encoding="utf-8")
-    assert main(["pack-world", "child.yaml"]) == 0
+    assert main(["pack", "child.yaml"]) == 0
     with zipfile.ZipFile("child.article4world") as archive:
         assert archive.namelist() == ["parent.yaml", "scenario.yaml"]
     assert load("child.article4world").scenario.id == "child"
@@ -57,7 +57,7 @@ def test_a_single_file_is_packed_with_what_it_uses(tmp_path, monkeypatch):
 
 def test_a_world_with_a_fault_is_not_packed(tmp_path, capsys):
     (tmp_path / "bad.yaml").write_text(MINIMAL.replace("title:", "titel:", 1), encoding="utf-8")
-    assert main(["pack-world", str(tmp_path / "bad.yaml"), "--out", str(tmp_path / "bad.zip")]) == 1
+    assert main(["pack", str(tmp_path / "bad.yaml"), "--out", str(tmp_path / "bad.zip")]) == 1
     assert "titel" in capsys.readouterr().err and not (tmp_path / "bad.zip").exists()
 
 

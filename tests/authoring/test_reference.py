@@ -3,11 +3,11 @@
 import re
 from functools import cache
 
+from docs.generator.reference_examples import EXAMPLE, EXAMPLES
+from docs.generator.reference_types import heading_of
+from docs.generator.scenario_reference import format_reference
 from sim.authoring.checks.check import report
 from sim.authoring.field_descriptions import models
-from sim.authoring.reference import deprecated_keys_reference, format_reference
-from sim.authoring.reference_examples import EXAMPLE, EXAMPLES
-from sim.authoring.reference_types import heading_of
 from sim.scenario.models.effects import EFFECTS
 from sim.scenario.models.rungs import WRITTEN
 from sim.scenario.reader.cache import read
@@ -55,11 +55,10 @@ def test_every_key_has_a_type_and_a_meaning():
     assert "| `short` | text or text by year or date |" in sections()["Organisation"]
 
 
-def test_old_words_are_only_among_the_deprecations():
-    deprecated, current = deprecated_keys_reference(), sections()
+def test_old_words_are_not_in_the_reference():
+    current = sections()
     for word in (*WRITTEN, "drawn_to", "instrument", "`requires`", "`aims`"):
-        assert word in deprecated and word not in page(), word
+        assert word not in page(), word
     for name, kind in KINDS.items():
-        for old, new in kind.renamed.items():
-            assert re.search(rf"`{old}`[^|]* \| `{new}", deprecated)
+        for old in kind.renamed:
             assert (name, old) == REUSED or f"\n| `{old}` |" not in current.get(heading_of(name), "")

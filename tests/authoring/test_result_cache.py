@@ -199,9 +199,9 @@ def test_other_interface_texts_or_libraries_have_their_own_entries(mod, checked,
 @pytest.mark.parametrize("command", ["run", "explain", "check"])
 def test_a_repeated_command_prints_the_same_warnings_without_checking(command, checked, capsys):
     write("mine.yaml", MINIMAL.read_text(encoding="utf-8").replace("affinity(BET, GAM) < 0", "stability(BET) < -1"))
-    arguments = (command, "mine.yaml", "--set", "organisations.PACT.charter.council.aid.rule=simple_majority")
+    arguments = (command, "mine.yaml", "--set", "organisations.PACT.charter.days=3")
     first = output(capsys, *arguments)
-    assert first[0] == 0 and "event-cannot-fire" in first[1] + first[2] and "deprecated" in first[2]
+    assert first[0] == 0 and "event-cannot-fire" in first[1] + first[2]
     assert output(capsys, *arguments) == first and len(checked) == 1
 
 

@@ -77,7 +77,7 @@ cards:
       b: {title: B, past: {member: true, dead: 3}, works: {says: B., do: [{shift: {stability: BET, by: 0.1}}]}}
     leave: {says: C.}
 """
-OLD = {"draft": HEAD + LAW, "1": f"format: 1\n{HEAD}{LAW}", "2": f"format: 2\n{HEAD}{GAME}", "3": f"format: 3\n{HEAD}{GAME}"}
+OLD = {"1": f"format: 1\n{HEAD}{LAW}", "2": f"format: 2\n{HEAD}{GAME}", "3": f"format: 3\n{HEAD}{GAME}"}
 WORLDS = ("ad70412/worlds/two-rivers.yaml", "ad70412/worlds/my-world/scenario.yaml", "e06bd7f/worlds/my-world/scenario.yaml")
 OLD |= {name: (RELEASED / name).read_text(encoding="utf-8") for name in WORLDS}
 CASES = [pytest.param(name, marks=[pytest.mark.extended] if name in WORLDS else []) for name in OLD]
@@ -146,12 +146,7 @@ def test_every_comment_stays_and_every_anchor_stays_or_is_reported(tmp_path, nam
     path.write_text(OLD[name], encoding="utf-8")
     expected = read_text(upgraded(str(path))[0].after, "expected").data
     old = with_comments(restyle(OLD[name], is_flow, anchors))
-    if name == "draft":  # drafts load only once they are upgraded
-        path.write_text(old, encoding="utf-8")
-        (file,) = upgraded(str(path))
-        new, warnings = file.after, file.warnings
-    else:
-        new, warnings = upgrade_file(path, old)
+    new, warnings = upgrade_file(path, old)
     comments = re.compile(r"# (?:above|after) .*")
     assert sorted(comments.findall(new)) == sorted(comments.findall(old))
     reported = {name for warning in warnings for name in re.findall(r"&(id\d+)", warning.message)}

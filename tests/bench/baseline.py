@@ -23,7 +23,6 @@ import shutil
 import sys
 import tempfile
 import time
-import warnings
 from collections.abc import Callable, Iterator
 from datetime import timedelta
 from pathlib import Path
@@ -118,7 +117,7 @@ def games() -> Records:
                 game.advance(game.today + timedelta(days=GAME_DAYS), answers=False)
                 with tempfile.TemporaryDirectory() as folder:
                     loaded = saves.load(saves.save(game, Path(folder) / "game.article4"))
-                orders = "".join(f"{order}\n" for order in game.course.entries)
+                orders = "".join(f"{order}\n" for order in game.branch.entries)
                 yield f"{name}-{bookmark}-{state}", f"{game.today} {game.digest()}\nloaded {loaded.digest()}\n{orders}"
                 game.close()
                 loaded.close()
@@ -200,8 +199,7 @@ def surface() -> Records:
     lines = []
     for found in pkgutil.walk_packages(sim.__path__, "sim."):
         if "._" not in found.name:
-            with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
-                module = importlib.import_module(found.name)
+            module = importlib.import_module(found.name)
             own = {name: value for name, value in vars(module).items() if getattr(value, "__module__", None) == found.name}
             lines += signatures("", own)
     yield "python", "".join(sorted(lines))

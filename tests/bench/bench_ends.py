@@ -21,7 +21,7 @@ from scipy.stats import norm, qmc
 from sim.experiments.calibration.emulator import chances, fit_emulator
 from sim.experiments.hindcast.conditional_forecasts import crisis_now, forecast_origins
 from sim.experiments.hindcast.conflict_outcomes import LONGEST, YEAR
-from sim.experiments.hindcast.questions import FURTHER, questions_of, read_occasions, record_of, world_with
+from sim.experiments.hindcast.questions import FURTHER, questions_of, record_of, world_with
 from sim.experiments.hindcast.scores import scored
 from sim.rules.vocab.theatre import OUTCOMES
 from sim.rules.world.buffer import StateBuffer
@@ -29,6 +29,7 @@ from sim.rules.world.layout import Setting
 from sim.rules.world.params.theatre import ENDS
 from sim.scenario.build import build
 from sim.scenario.record.late_start import history_with
+from sim.scenario.record.recorded_decisions import read_occasions
 
 POINTS, RUNS, MANY_RUNS = 256, 24, 400
 SPREAD, FAR = 0.3, 2.3

@@ -35,7 +35,7 @@ def main():
     playing = time.process_time() - begun
     with tempfile.TemporaryDirectory() as folder:
         path = saves.save(game, Path(folder, "campaign.article4"))
-        print(f"{game.today}: {len(game.course.entries):,} orders, {path.stat().st_size / 1e6:.1f} MB, played in {playing:.1f} s")
+        print(f"{game.today}: {len(game.branch.entries):,} orders, {path.stat().st_size / 1e6:.1f} MB, played in {playing:.1f} s")
         for what, work in (
             ("capture, in the window's thread", lambda: capture(game)),
             ("save", lambda: saves.save(game, path)),

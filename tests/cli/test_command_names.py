@@ -1,4 +1,4 @@
-"""Finding a command: the help pages, the folded commands and their older names."""
+"""Finding a command: the help pages and the folded commands."""
 
 import json
 import re
@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from sim.cli import main
-from sim.cli.app import ALIASES, COMMANDS
+from sim.cli.app import COMMANDS
 
 pytestmark = pytest.mark.extended
 
@@ -20,7 +20,7 @@ def printed(capsys, tmp_path, monkeypatch):
     return lambda line: (main(line.split()), *capsys.readouterr())
 
 
-def test_help_has_four_groups_and_no_older_name(printed):
+def test_help_has_four_groups(printed):
     _, text, _ = printed("--help")
     assert re.findall(r"(?m)^(\w+):\n  (\w+)", text) == [
         ("Play", "play"),
@@ -28,7 +28,6 @@ def test_help_has_four_groups_and_no_older_name(printed):
         ("Write", "new"),
         ("Research", "sweep"),
     ]
-    assert not {one.name for one in ALIASES} & set(re.findall(r"(?m)^  (\S+)", text))
     assert "Did you mean 'show rules'?" in printed("rulez")[2]
 
 
@@ -38,26 +37,6 @@ def test_a_help_page_is_tidy(name, printed):
     assert code == 0 and text.startswith(f"Usage: article4 {name}")
     assert max(map(len, text.splitlines())) <= 80
     assert not re.search(r"<\w|<=|\d{10}|\w-\n", text)
-
-
-@pytest.mark.parametrize(
-    ("old", "new", "rest"),
-    [
-        ("why-not", "explain --conditions", "tutorial examination --json --seed 2"),
-        ("why-not", "explain --conditions", "tutorial nothing"),
-        ("why-not", "explain", "tutorial no-examination"),
-        ("test", "check --expect", "tutorial --runs 3"),
-        ("pack-world", "pack", "tutorial"),
-        ("rules", "show rules", "tutorial"),
-        ("power", "show power", "tutorial --json"),
-        ("describe", "show description", "tutorial"),
-        ("resolve", "show scenario", "tutorial --why title"),
-        ("schema", "show schema", "--of record"),
-    ],
-)
-def test_an_older_name_does_what_the_new_one_does(old, new, rest, printed):
-    before = printed(f"{old} {rest}")
-    assert before[0] != 2 and before == printed(f"{new} {rest}")
 
 
 def test_pack_tells_a_scenario_from_its_results(printed):

@@ -62,8 +62,9 @@ def evil(tmp_path_factory):
 
 COMMANDS = (
     ["check", "WORLD", "--runs", "2"], ["run", "WORLD", "--all"], ["explain", "WORLD"], ["explain", "WORLD", "riots"],
-    ["why-not", "WORLD", "told"], ["test", "WORLD"], ["batch", "WORLD", "--runs", "3", "--out", "OUT"],
-    ["resolve", "WORLD", "--why", "title"], ["replay", "SAVE"],
+    ["explain", "--conditions", "WORLD", "told"], ["check", "--expect", "WORLD"],
+    ["batch", "WORLD", "--runs", "3", "--out", "OUT"],
+    ["show", "scenario", "WORLD", "--why", "title"], ["replay", "SAVE"],
     ["run", "WORLD\x1b[2J"], ["upgrade", "WORLD", "--dry-run"], ["check", "WORLD", "--set", "title=5\x1b[2J\x9b"],
 )  # fmt: skip
 
@@ -78,13 +79,18 @@ def test_no_text_of_a_world_commands_the_terminal(evil, arguments, tmp_path, cap
         assert for_terminal(text) == text
         assert "\N{BOMB}" not in text and "Traceback" not in text
         assert not [line for line in text.splitlines() if line.startswith("error: FORGED")]
-    if arguments[0] in ("run", "test", "batch") and len(arguments[1]) == 5:
+    if arguments[:2] in (["run", "WORLD"], ["check", "--expect"], ["batch", "WORLD"]):
         assert "[bold red]X[/nope] :bomb:" in said.out
 
 
 @pytest.mark.parametrize(
     "arguments",
-    [["run", "WORLD", "--json"], ["check", "WORLD", "--json"], ["resolve", "WORLD", "--json"], ["resolve", "WORLD"]],
+    [
+        ["run", "WORLD", "--json"],
+        ["check", "WORLD", "--json"],
+        ["show", "scenario", "WORLD", "--json"],
+        ["show", "scenario", "WORLD"],
+    ],
     ids=" ".join,
 )
 def test_what_is_for_programs_is_utf8_and_whole_whatever_the_console_knows(evil, arguments, tmp_path):
@@ -98,7 +104,7 @@ def test_what_is_for_programs_is_utf8_and_whole_whatever_the_console_knows(evil,
         done = subprocess.run(command, capture_output=True, env=environment, timeout=600)
         text = done.stdout.decode("utf-8")
         assert for_terminal(text) == text
-        if arguments == ["resolve", "WORLD"]:
+        if arguments == ["show", "scenario", "WORLD"]:
             assert load_text(text).scenario == load(path).scenario
         else:
             assert all(isinstance(json.loads(line), dict) for line in text.splitlines())
@@ -115,5 +121,5 @@ def test_a_quiet_run_prints_the_digest_alone(capsys):
 
 def test_json_can_be_redirected_into_a_string():
     with redirect_stdout(StringIO()) as printed:
-        assert main(["resolve", "tutorial", "--json"]) == 0
+        assert main(["show", "scenario", "tutorial", "--json"]) == 0
     assert json.loads(printed.getvalue())

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.extended
 
 def told(capsys, *arguments):
     """The exit code and what is printed."""
-    code = main(["rules", *arguments])
+    code = main(["show", "rules", *arguments])
     output = capsys.readouterr()
     return code, output.out, output.err
 

@@ -22,7 +22,7 @@ def carried_out(folder, command, before=TELL):
 @pytest.mark.parametrize(
     ("command", "needless"),
     [
-        ("scenarios", {"numpy"}), ("schema", {"numpy"}), ("new mine --from tutorial", {"numpy"}),
+        ("scenarios", {"numpy"}), ("show schema", {"numpy"}), ("new mine --from tutorial", {"numpy"}),
         ("new mine", {"numpy", "yaml", "sim.scenario.models.schema"}),
     ],
 )  # fmt: skip

@@ -102,8 +102,8 @@ def test_commands_print_them_as_written(played, tmp_path, capsys):
     commands = [
         ("run", folder, "--all", "--language", language),
         ("replay", save, "--decisions"),
-        ("rules", folder),
-        ("describe", folder),
+        ("show", "rules", folder),
+        ("show", "description", folder),
         ("batch", folder, "--runs", 2, "--jobs", 1, "--tables", "--out", tmp_path / "batch"),
         ("report", tmp_path / "batch"),
         ("article", save, "--language", language, "--out", tmp_path / "game.html"),
@@ -138,7 +138,7 @@ def test_the_window_shows_them_as_written(played, monkeypatch):
             shown += app.ui.texts()
         assert_intact("\n".join(shown), at_least=20)
         assert f"Game {MARK}" in "\n".join(shown)
-        answers = [entry for entry in view.game.course.entries if "card" in entry and entry.get("part", "taken") == "taken"]
+        answers = [entry for entry in view.game.branch.entries if "card" in entry and entry.get("part", "taken") == "taken"]
         assert_intact("\n".join(order_words(view, entry) for entry in answers), at_least=2)
     finally:
         app.close()

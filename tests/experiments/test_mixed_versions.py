@@ -165,6 +165,16 @@ def test_a_changed_scenario_is_never_packed_in_place_of_the_simulated_one(capsys
     assert "cannot be confirmed" in capsys.readouterr().err
 
 
+def test_results_of_the_first_release_are_packed_although_their_override_has_an_old_path(capsys):
+    shutil.copytree(Path(__file__).parents[1] / "released" / "ad70412" / "results" / "batch", "old")
+    card = read("old/card.json")
+    card["overrides"] = ["organisations.COMPACT.charter.consideration_days=5"]
+    Path("old/card.json").write_text(json.dumps(card))
+    assert run("report old") == run(f"pack old --out a.zip --world {card['scenario']['id']}=tutorial") == 0
+    assert "cannot be confirmed" in capsys.readouterr().err and "worlds/scenario.yaml" in zipfile.ZipFile("a.zip").namelist()
+    assert run(f"pack old --out b.zip --world {card['scenario']['id']}=nowhere") == 1
+
+
 def test_a_newer_format_is_refused_everywhere(capsys):
     run(BATCH)
     shutil.copytree("out", "other")

@@ -21,9 +21,9 @@ def run(*arguments):
 @variants_for_release
 @pytest.mark.parametrize("name", shipped())
 def test_resolved_and_packed_scenarios_load_unchanged(name, tmp_path, capsys):
-    run("resolve", name)
+    run("show", "scenario", name)
     (tmp_path / "flat.yaml").write_text(capsys.readouterr().out, encoding="utf-8")
-    run("pack-world", name, "--out", tmp_path / "packed.article4world")
+    run("pack", name, "--out", tmp_path / "packed.article4world")
     original = load(name)
     for file in ("flat.yaml", "packed.article4world"):
         again = load(tmp_path / file)

@@ -73,8 +73,8 @@ def test_going_back_and_on_again_is_the_same_world():
     one = game(KAZ="person", BLR="person")
     play(one, LATE)
     told, ruled, digest = [event.text for event in one.events], len(one.rulings), one.digest()
-    assert one.course.entries
-    for day in (date(2003, 5, 17), one.course.tip.day, one.first_day, date(1999, 4, 1)):
+    assert one.branch.entries
+    for day in (date(2003, 5, 17), one.branch.tip.day, one.first_day, date(1999, 4, 1)):
         one.rewind(day)
         assert one.today == (day if isinstance(day, date) else date.fromordinal(day))
         one.advance(LATE, answers=False)
@@ -90,7 +90,7 @@ def test_an_order_in_the_past_begins_a_branch_and_leaves_the_old_one_as_it_was()
     one.rewind(date(2004, 2, 3))
     assert one.is_past
     assert one.give(Order("KAZ", "budget", "do", value=50.0)) is None
-    assert (one.course.number, one.course.parent, one.is_past) == (1, 0, False)
+    assert (one.branch.number, one.branch.parent, one.is_past) == (1, 0, False)
     one.advance(LATE, answers=False)
     assert one.digest() != digest
     one.switch(0)
@@ -104,7 +104,7 @@ def test_a_refused_order_changes_nothing_and_begins_no_branch():
     digest = one.digest()
     assert isinstance(one.give(Order("KAZ", "budget", "do", value=1e12)), Refusal)
     assert isinstance(one.try_order(Order("KAZ", "vote", "yes", 999_999)), Refusal)
-    assert (one.digest(), len(one.courses)) == (digest, 1)
+    assert (one.digest(), len(one.branches)) == (digest, 1)
 
 
 def test_a_day_that_was_not_lived_cannot_be_visited():

@@ -5,8 +5,8 @@ from functools import cache
 from pathlib import Path
 
 from gui.stage import Stage
+from led_fights import led_by
 
-from sim.game.battles.battle import led_by
 from sim.game.core.branch import GameBranch
 from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.session import Game

@@ -77,7 +77,7 @@ def test_no_frame_shows_half_a_dialog():
     place = (int(x * scale), int(y * scale))
     stage.step([pygame.event.Event(pygame.MOUSEBUTTONDOWN, pos=place, button=1)])
     stage.step([pygame.event.Event(pygame.MOUSEBUTTONUP, pos=place, button=1)])
-    assert game.course.entries[-1]["kind"] == "budget" and stage.ui.place_of("sure.do") is not None
+    assert game.branch.entries[-1]["kind"] == "budget" and stage.ui.place_of("sure.do") is not None
     stage.step()
     assert stage.ui.place_of("sure.do") is None
     stage.app.close()

@@ -73,3 +73,12 @@ def test_changes_that_are_saved_at_the_same_time_are_all_stored(file):
     with ThreadPoolExecutor(len(windows)) as pool:
         assert all(pool.map(save_settings, windows))
     assert len(load_settings().won) == len(windows)
+
+
+@pytest.mark.parametrize(("text", "volume"), [('{"sound": false}', 0.0), ('{"sound": true}', 0.6), ('{"volume": 0.3}', 0.3)])
+def test_the_old_sound_switch_becomes_a_volume(text, volume, tmp_path, monkeypatch):
+    monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path))
+    (tmp_path / "settings.json").write_text(text, encoding="utf-8")
+    settings = load_settings()
+    settings.scale = 1.0
+    assert settings.volume == volume

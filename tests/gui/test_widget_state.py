@@ -22,7 +22,7 @@ def test_a_keyframe_is_a_tenth_when_packed_and_comes_back_whole():
 
     game = Game.start("real-timeline", 7, {})
     game.advance(game.day + 3000)
-    frame = game.course.keyframes[-1]
+    frame = game.branch.keyframes[-1]
     assert frame.is_packed and len(frame.content) * 8 < len(game.space.content())
     content = game.space.content()
     bare = Keyframe(game.day, content, 0, 0, 0)

@@ -44,7 +44,7 @@ def test_explain_as_json_has_the_claim_and_the_reaction(capsys):
 
 
 def test_the_law_names_what_is_contestable_and_the_habits(capsys):
-    text = printed(capsys, "rules", WORLD)
+    text = printed(capsys, "show", "rules", WORLD)
     assert "may rule that a border incident is an armed attack" in text and "help +10 logits" in text
     names = load(WORLD).names
     assert describe_clause(charter_clause("contestable"), 0.0, names) == "the facts alone decide what a crisis is"

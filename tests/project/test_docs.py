@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from sim.cli import main
-from sim.cli.app import LISTED, Commands
+from sim.cli.app import COMMANDS, Commands
 from sim.scenario.diagnostic_codes import ENTRIES, link_to
 from sim.scenario.reader.discovery import shipped
 
@@ -48,14 +48,14 @@ def options_of(name):
 @pytest.mark.parametrize("page", PAGES, ids=page_id)
 def test_commands_options_and_scenarios_exist(page):
     for name, rest in CALL.findall(page.read_text(encoding="utf-8")):
-        assert name in [one.name for one in LISTED], name
+        assert name in [one.name for one in COMMANDS], name
         unknown = set(re.findall(r"(?<!\S)--[a-z-]+", rest)) - options_of(name)
         assert not unknown, f"article4 {name} has no {unknown}"
         scenarios = set(re.findall(r"(?<!\S)[a-z]+(?:-[a-z0-9]+)+(?!\S)", rest))
         assert scenarios <= {*shipped(), "my-world", "shots-at-the-weir", "warsaw-pact"}
 
 
-@pytest.mark.parametrize("page", [page for page in PAGES if page.name != "deprecations.md"], ids=page_id)
+@pytest.mark.parametrize("page", PAGES, ids=page_id)
 def test_source_files_exist(page):
     paths = re.findall(r"(?<![\w/])(?:sim|tests|assets|scenarios)/[\w/-]+\.(?:py|yaml|csv|txt|json)\b", page.read_text("utf-8"))
     assert [path for path in paths if not (ROOT / path).is_file()] == []
@@ -100,7 +100,7 @@ def test_the_site_builds_with_its_generated_reference(tmp_path):
     def html(name):
         return (tmp_path / "reference" / f"{name}.html").read_text(encoding="utf-8")
 
-    assert all(f"article4 {one.name} " in html("cli") for one in LISTED)
+    assert all(f"article4 {one.name} " in html("cli") for one in COMMANDS)
     assert "AllianceModel.step()" in html("python-api") and 'id="hindcast"' in html("python-api")
     assert "offer_peacekeepers" in html("scenario-format") and "days_in_place" in html("result-files")
     for entry in ENTRIES:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from sim.cli.app import LISTED, Commands
+from sim.cli.app import COMMANDS, Commands
 from sim.scenario.diagnostic_codes import ENTRIES, link_to
 
 pytestmark = pytest.mark.extended
@@ -54,6 +54,6 @@ def test_every_visible_option_is_listed_under_its_command():
         section.splitlines()[0]: set(re.findall(r"--[a-z-]+", " ".join(re.findall(r"(?m)^\| `(.*?)`", section))))
         for section in sections
     }
-    for name, *_ in LISTED:
+    for name, *_ in COMMANDS:
         options = [one for one in Commands()[name].params if not one.hidden]
         assert listed[name] == {flag for one in options for flag in (*one.opts, *one.secondary_opts) if flag.startswith("--")}

@@ -26,8 +26,6 @@ import reading
 import surface
 from reading import cli
 
-from sim.scenario.migration.retired import RETIRED_PARAMETERS
-
 
 def demand(holds, otherwise):
     if not holds:
@@ -79,8 +77,7 @@ def flags_kept(was, now):
             found = by_flag.get(flag)
             if found is None:
                 faults.append(f"{flag} is gone")
-            # The releases disagree on `--uncertain`; the command lines try both forms.
-            elif found["takes_value"] != one["takes_value"] and flag != "--uncertain":
+            elif found["takes_value"] != one["takes_value"]:
                 faults.append(f"{flag} {'now needs a value' if found['takes_value'] else 'takes no value now'}")
             elif found["choices"] and set(one["choices"]) - set(found["choices"]):
                 faults.append(f"{flag} has lost choices")
@@ -90,7 +87,7 @@ def flags_kept(was, now):
 def name_kept(was, now):
     demand(now is not None, "the name is gone")
     faults = calls_lost(was["signature"], now["signature"])
-    gone = [name for name in was.get("members", ()) if name not in (*now.get("members", ()), *RETIRED_PARAMETERS)]
+    gone = [name for name in was.get("members", ()) if name not in now.get("members", ())]
     faults += [f"members gone: {', '.join(gone)}"] if gone else []
     for name, given in was.get("members", {}).items():
         faults += [f"{name}(): {one}" for one in calls_lost(given, now.get("members", {}).get(name))]
@@ -105,15 +102,14 @@ def words_kept(was, now):
 
 
 def surface_checks(facts):
+    if not Path("surface.json").is_file():  # only the latest release has one
+        return
     was = json.loads(Path("surface.json").read_text())
     must("batch", "real-timeline", "--runs", "2", "--series", "--jobs", "1", "--quiet", "--out", "columns")
-    now = (surface.fuller_surface if is_fuller(facts) else surface.surface)("columns", also=was["python"])
+    now = surface.surface("columns")
     for part, kept in {"commands": flags_kept, "python": name_kept, "vocabulary": words_kept, "columns": words_kept}.items():
         for name, one in was[part].items():
-            if name.endswith(":beginning_of") and len(one["signature"]) == 2:
-                continue  # ad70412 and e06bd7f disagree on its arguments, and the later release wins
-            tier = f" ({one['tier']})" if part == "python" else ""
-            yield f"{part} {name}{tier}", partial(kept, one, now[part].get(name, None if kept is not words_kept else ()))
+            yield f"{part} {name}", partial(kept, one, now[part].get(name, None if kept is not words_kept else ()))
 
 
 def programs_checks(facts):
@@ -140,12 +136,12 @@ def commands_checks(facts):
             lost = [key for key in lost if not key.endswith("uncertain:bool")]  # a list since e06bd7f, and the later release wins
             demand(not lost, f"JSON keys gone or of another type: {', '.join(lost)}")
 
-    for one in facts["commands"]:
-        yield one["line"], partial(works, one)
+    promised = Path("commands.txt").read_text().splitlines()
+    yield from ((one["line"], partial(works, one)) for one in facts["commands"] if one["line"] in promised)
 
 
 def saves_checks(facts):
-    from sim.game import saves
+    from sim.game.storage import saves
 
     morning = reading.fuller_morning if is_fuller(facts) else reading.morning
 
@@ -246,7 +242,6 @@ def worlds_checks(facts):
 
 
 def results_checks(facts):
-    from sim.cli.app import COMMANDS
 
     def read(was, folder):
         lost = missing({key: was[key] for key in ("runs", "members_end")}, reading.result_facts(folder))
@@ -299,12 +294,10 @@ def results_checks(facts):
         yield f"{path}: merge", partial(merged, path, runs)
     for line in facts.get("on_results", ()):
         yield line, partial(must, *shlex.split(line))
-    has = {entry.name for entry in COMMANDS}
     for path, was in facts["results"].items():
         yield f"{path} is read", partial(read, was, was["table"])
-        if "report" in has:
-            yield f"{path}: report", partial(must, "report", path)
-            yield f"{path}: pack", partial(packed, path)
+        yield f"{path}: report", partial(must, "report", path)
+        yield f"{path}: pack", partial(packed, path)
     if "interrupted" in facts:
         yield "an interrupted batch goes on", partial(goes_on, facts["interrupted"])
     for path, was in facts.get("archives", {}).items():

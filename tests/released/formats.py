@@ -135,10 +135,8 @@ def packed_scenario_format():
     """It has the number of the scenario format, which the main file in it declares."""
     from sim.scenario.reader import formats, zip_archive
 
-    must("pack-world", WORLD, "--out", "packed")
-    return formats.FORMAT, file_lines(Path("packed"), zip_archive.ENDING) | {
-        f"may hold: {one}" for one in zip_archive.TEXTS
-    }
+    must("pack", WORLD, "--out", "packed")
+    return formats.FORMAT, file_lines(Path("packed"), zip_archive.ENDING) | {f"may hold: {one}" for one in zip_archive.TEXTS}
 
 
 def results_format():

@@ -13,6 +13,7 @@ pytestmark = pytest.mark.extended
 
 HERE = Path(__file__).parent
 RELEASES = sorted(facts.parent.name for facts in HERE.glob("*/facts.json"))
+LATEST = "0484325"
 PARTS = ("surface", "programs", "commands", "settings", "worlds", "results", "saves")
 
 
@@ -33,7 +34,8 @@ def test_no_corpus_is_missing():
 def test_what_a_release_offered_or_wrote_still_works(release):
     done = run("check.py", release, *PARTS, "-v")
     assert done.returncode == 0, done.stdout + done.stderr
-    assert {line.split()[1] for line in done.stdout.splitlines() if line.startswith("ok ")} == {f"{part}:" for part in PARTS}
+    checked = {line.split()[1].rstrip(":") for line in done.stdout.splitlines() if line.startswith("ok ")}
+    assert checked == set(PARTS) - (set() if release == LATEST else {"surface"})
 
 
 def test_a_corpus_is_never_written_twice():

@@ -7,6 +7,7 @@ from functools import cache
 
 import numpy as np
 import pytest
+from replaying import replay
 
 from sim.agents.model import AllianceModel
 from sim.agents.states import State
@@ -16,7 +17,6 @@ from sim.experiments.hindcast.conditional_forecasts import futures
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.rules.engine.pool_growth import POOLS, layout_with, resized
-from sim.rules.engine.replay import replay
 from sim.rules.engine.run import Run
 from sim.rules.world.layout import WORLD
 from sim.scenario.build import build

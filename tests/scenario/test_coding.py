@@ -5,16 +5,16 @@ from datetime import date
 
 import pytest
 
-from sim.scenario.record.coding.affinity import affinity
-from sim.scenario.record.coding.coded import SumTerm, coded, summed, without_repeats
-from sim.scenario.record.coding.dates import first_day, last_day, years_of
-from sim.scenario.record.coding.dependence import dependence
-from sim.scenario.record.coding.disputed import declared
-from sim.scenario.record.coding.emit import FILES
-from sim.scenario.record.coding.opinion import opinion
-from sim.scenario.record.coding.pairs import garrison, latest_known_year
-from sim.scenario.record.coding.record import SCENARIO, CodingSources
-from sim.scenario.record.coding.regimes import readiness, stability
+from assets.recipe.coding.affinity import affinity
+from assets.recipe.coding.coded import SumTerm, coded, summed, without_repeats
+from assets.recipe.coding.dates import first_day, last_day, years_of
+from assets.recipe.coding.dependence import dependence
+from assets.recipe.coding.disputed import declared
+from assets.recipe.coding.emit import FILES
+from assets.recipe.coding.opinion import opinion
+from assets.recipe.coding.pairs import garrison, latest_known_year
+from assets.recipe.coding.record import SCENARIO, CodingSources
+from assets.recipe.coding.regimes import readiness, stability
 
 pytestmark = pytest.mark.extended
 

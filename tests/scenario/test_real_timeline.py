@@ -4,12 +4,12 @@ from datetime import date, timedelta
 
 import pytest
 
+from assets.recipe.coding.dates import first_day, last_day
+from assets.recipe.coding.record import SCENARIO, CodingSources
 from sim.scenario.bytecode.compile_cards import towns_of
 from sim.scenario.load import LoadedScenario, load
 from sim.scenario.models.battlefields import OF_TOWNS, distance_degrees, sites_of
 from sim.scenario.models.schema import EventEntry
-from sim.scenario.record.coding.dates import first_day, last_day
-from sim.scenario.record.coding.record import SCENARIO, CodingSources
 
 OUTCOMES = (
     "aze_accession_1993",

@@ -180,7 +180,7 @@ def test_an_mcp_client_plays_a_whole_game_with_a_deal(tmp_path):
     game = saves.replay(tmp_path / "game-001.article4").game
     assert game.is_over and f"(KAZ): {round(game.score('KAZ'), 1):g} of 100" in texts[-1]
     assert any(event.kind == "deal made" and event.who == "KAZ" for event in game.events)
-    assert any((entry["kind"], entry["state"], entry.get("by")) == ("offer", "KAZ", "person") for entry in game.course.entries)
+    assert any((entry["kind"], entry["state"], entry.get("by")) == ("offer", "KAZ", "person") for entry in game.branch.entries)
     assert [message["text"] for message in game.notes["seats"]["messages"]] == ["Nobody reads this."]
 
 

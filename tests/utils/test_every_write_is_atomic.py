@@ -87,7 +87,7 @@ def full_disk(monkeypatch):
     monkeypatch.setattr(os, "fsync", refuse)
 
 
-@pytest.mark.parametrize("command", [["pack-world", "tutorial"], ["schema", "--of", "record"]])
+@pytest.mark.parametrize("command", [["pack", "tutorial"], ["show", "schema", "--of", "record"]])
 def test_a_full_disk_keeps_the_old_file(command, tmp_path, full_disk, capsys):
     (out := tmp_path / "old.zip").write_bytes(b"old")
     assert main([*command, "--out", str(out)]) != 0 and "old.zip" in capsys.readouterr().err

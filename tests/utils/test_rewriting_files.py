@@ -98,7 +98,7 @@ def test_a_failed_upgrade_leaves_every_file_in_the_old_format(tmp_path, capsys, 
 
 def test_upgrade_does_not_pretend_to_change_a_packed_scenario(tmp_path, capsys):
     packed = tmp_path / "old.article4world"
-    assert main(["pack-world", str(old_scenario(tmp_path / "old")), "--out", str(packed)]) == 0
+    assert main(["pack", str(old_scenario(tmp_path / "old")), "--out", str(packed)]) == 0
     assert main(["upgrade", str(packed)]) == 1
     assert "unzip it and upgrade the folder" in capsys.readouterr().err
 

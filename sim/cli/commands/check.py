@@ -50,11 +50,11 @@ def command(
     from sim.scenario.watched_files import WatchedFiles
 
     if expect:
-        from sim.cli.commands import test
+        from sim.cli.expectations import check_expectations
 
         if strict or watch:
             raise typer.BadParameter("--strict and --watch are for a check without --expect", param_hint="'--expect'")
-        return test.command(files, runs or None, seed, overrides, as_json, quiet)
+        return check_expectations(files, runs or None, seed, overrides, as_json, quiet)
     trial = trial_of(runs, seed, quiet) if runs else None
     while True:
         watched = WatchedFiles(files) if watch else None

@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.commands.why_not import show_conditions
 from sim.cli.common import DONE, FAULT
+from sim.cli.event_conditions import show_conditions
 from sim.cli.options import (
     AgentsOption,
     Crises,

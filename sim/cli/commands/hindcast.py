@@ -84,13 +84,7 @@ def command(
     from sim.experiments.drivers.hindcasts import run_hindcast
     from sim.experiments.hindcast.alliances import forecast_alliances
     from sim.experiments.hindcast.cases import read_cases
-    from sim.experiments.hindcast.questions import (
-        alliances_beside,
-        questions_of,
-        read_occasions,
-        record_of,
-        world_with,
-    )
+    from sim.experiments.hindcast.questions import alliances_beside, questions_of, record_of, world_with
     from sim.experiments.hindcast.scores import Panel
     from sim.experiments.hindcast.tables import (
         alliance_blocks,
@@ -103,6 +97,7 @@ def command(
     )
     from sim.experiments.pages.hindcast import save_hindcast, write_page
     from sim.scenario.build import build
+    from sim.scenario.record.recorded_decisions import read_occasions
 
     def progress(done: int, of: int, what: str) -> None:
         if not quiet:

@@ -6,9 +6,9 @@ from typing import Annotated
 
 import typer
 
-from sim.cli.commands import pack_world
 from sim.cli.common import DONE
 from sim.cli.output import print_notice
+from sim.utils.command_lines import quote_word
 
 
 def command(
@@ -29,7 +29,7 @@ def command(
     Other files in the folder stay out. The command lists what it packed and what it left.
     """
     if not worlds and _means_scenario(folder, out):
-        return pack_world.command(folder, out)
+        return _pack_scenario(folder, out)
     from sim.cli.batch_screen import Screen
     from sim.experiments.drivers.replication import pack
 
@@ -37,6 +37,18 @@ def command(
     if not all(named.values()):
         raise typer.BadParameter("write my-world=path/to/my-world", param_hint="'--world'")
     pack(Path(folder), out, named, Screen(quiet=False))
+    return DONE
+
+
+def _pack_scenario(source: str, out: Path | None) -> int:
+    from sim.authoring.pack import pack_world
+    from sim.utils.archives import packing_list
+
+    packed = pack_world(source, out)
+    count = "one file" if len(packed.files) == 1 else f"{len(packed.files)} files"
+    print_notice(f"{packed.file}: {packed.title}, {count}; `article4 play {quote_word(packed.file)}` opens it")
+    for line in packing_list(packed.files, packed.left):
+        print_notice(line)
     return DONE
 
 

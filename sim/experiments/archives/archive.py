@@ -34,7 +34,7 @@ from sim.experiments.batch.request import FORMAT, json_text, sampled_inputs
 from sim.experiments.batch.result_folders.claims import record_exports
 from sim.experiments.batch.result_folders.kinds import note_results_as_input
 from sim.experiments.comparison.differences import COMPARISON_DATA
-from sim.experiments.hindcast.questions import RECORD, read_occasions
+from sim.experiments.hindcast.questions import RECORD
 from sim.experiments.sweep import runner as sweep
 from sim.experiments.sweep.findings import read_sweep_metadata
 from sim.rules.world.uncertainty import bits_of
@@ -44,6 +44,7 @@ from sim.scenario.merging.resolve import resolve
 from sim.scenario.origin_note import MANIFEST, WORLDS
 from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import build_at_start
+from sim.scenario.record.recorded_decisions import read_occasions
 from sim.scenario.record.replay_record import as_recorded
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, add, add_file, content_entries, member_chunks
 from sim.utils.atomic_files import open_atomically
@@ -198,15 +199,17 @@ def _scenario(folder: Path, card: Card, worlds: Mapping[str, str], record_of: Re
         return Origin.stored, {name: (copy / name).read_bytes() for name in names}
     is_named = card["scenario"]["id"] in worlds
     world = worlds.get(card["scenario"]["id"], card["scenario"]["id"])
+    record = None
     try:
         record = record_of(world) if card.get("as_recorded_until") else None
         is_same = _digest(world, card, record) == card["scenario"]["digest"]
     except ScenarioError:
-        if is_named:
+        if is_named and has_current_rules(card):
             raise
-        return Origin.missing, {}
+        is_same = False  # the overrides of an earlier release may have paths that no longer exist
     if not is_same and not is_named:
         return Origin.missing, {}
+    load_as_written(world)
     if not is_same and has_current_rules(card):
         raise BatchError(
             f"{world} is not the scenario that was simulated: it has changed since, or is a different one (--world ID=PATH)"

@@ -21,11 +21,11 @@ from sim.experiments.drivers.agents import Agents, with_agents
 from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.options import ExecutionOptions, RunOptions, day_within, partition_name, share_of, uncertainty
 from sim.experiments.drivers.processes import local_processes
-from sim.experiments.hindcast.questions import RECORD, read_occasions, record_of
+from sim.experiments.hindcast.questions import RECORD, record_of
 from sim.rules.engine.compiling import compile_pieces, has_pieces
 from sim.scenario.load import load_for_runs
 from sim.scenario.record.late_start import history_with, record_beside
-from sim.scenario.record.recorded_decisions import ANSWERS, Occasion, RecordError, crises_of
+from sim.scenario.record.recorded_decisions import ANSWERS, Occasion, RecordError, crises_of, read_occasions
 from sim.scenario.record.replay_record import HistoryReplay, last_recorded_day, recorded_options, replay_until
 from sim.scenario.start import Start
 from sim.utils.input_warnings import InputWarning, warn_about_input

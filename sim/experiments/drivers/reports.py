@@ -8,7 +8,7 @@ from sim.experiments.batch.result_folders.claims import record_exports
 from sim.experiments.batch.result_folders.kinds import note_results_as_input
 from sim.experiments.batch.result_folders.own_page import is_own_page
 from sim.experiments.formatting.tables import as_csv, as_latex
-from sim.experiments.pages.exports import file_name, with_released_headings, write_rows
+from sim.experiments.pages.exports import file_name, write_rows
 from sim.experiments.pages.figures import write_figures
 from sim.experiments.pages.report import drawings_of, page, tables_of
 from sim.utils.own_files import remember, write_output
@@ -43,7 +43,7 @@ def write_report(
         tables.mkdir(parents=True, exist_ok=True)
         files = {}
         for name, block in tables_of(folder):
-            for ending, text in ((".csv", as_csv(with_released_headings(block))), (".tex", as_latex(block))):
+            for ending, text in ((".csv", as_csv(block)), (".tex", as_latex(block))):
                 files[tables / f"{name}{file_name(block)}{ending}"] = text
         for file, text in files.items():
             write_output(file, text.encode(), "report")

@@ -10,12 +10,11 @@ from sim.scenario.errors import Diagnostic, quote
 from sim.scenario.load import LoadedScenario, load, load_extension
 from sim.scenario.models.event_search import suggest_event
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.discovery import MAIN_FILE
 from sim.scenario.record.late_start import RECORD as RECORD
 from sim.scenario.record.late_start import record_beside
 from sim.scenario.record.record_reader import report
 from sim.scenario.record.record_references import unknown_state_diagnostics, with_state_ids
-from sim.scenario.record.recorded_decisions import Occasion, RecordError, crises_of, read_occasions
+from sim.scenario.record.recorded_decisions import Occasion, RecordError, crises_of
 
 ALLIANCES = Path("alliances") / "alliances.yaml"
 """Path of the record of other organisations, relative to the record's folder."""
@@ -113,11 +112,3 @@ def _event_diagnostics(crises: tuple[Occasion, ...], scenario: Scenario, record:
                 cause = f"does not name {target}, the target of {name}, so this counts as no appeal"
                 remedy = f"write {target}, or add a remark in parentheses"
                 yield one.source.at("requested_by").fault("bad-value", cause, remedy, "warning")
-
-
-def unknown_states(start: Start, questions: tuple[Question, ...]) -> list[str]:
-    """Return the states that have a recorded position but are not in the scenario, and so cannot be polled."""
-    return sorted({state for question in questions for state in question.occasion.stands} - {*start.names.states})
-
-
-__all__ = ["MAIN_FILE", "Question", "questions_of", "read_occasions", "record_of", "world_with"]

@@ -1,4 +1,4 @@
-"""Name the files and columns of exported tables, and export Parquet tables as CSV."""
+"""Name the files of exported tables, and export Parquet tables as CSV."""
 
 import re
 from pathlib import Path
@@ -12,44 +12,10 @@ from sim.experiments.batch.result_folders.kinds import BATCH, SWEEP
 from sim.experiments.formatting.tables import FORMULA, Block, spreadsheet_cell
 from sim.utils.own_files import keeping_edits
 
-# File names follow the titles that these tables had when they were released.
-RELEASED_NAMES = {
-    "membership-by-year": "who-is-still-in",
-    "appeals-and-their-outcomes": "appeals-and-what-they-brought",
-    "run-statistics": "a-run-on-average",
-    "failed-runs": "faults",
-    "what-influences-the-outcomes-of": "what-moves-the-outcomes-of",
-    "does-the-difference-between-the-scenarios-hold": "does-the-difference-between-the-worlds-hold",
-    "results-by-organisation": "organisation-by-organisation",
-    "results-by-crisis": "crisis-by-crisis",
-    "results-by-conflict": "fight-by-fight",
-    "response-time-and-troop-numbers": "how-soon-and-how-many",
-    "membership": "who-was-a-member",
-}
-# Users' scripts read CSV columns by name. Keyed by a table's first headings, because others may be names of scenarios.
-RELEASED_HEADINGS = {
-    ("crisis", "state"): {"council": "asked of", "in the source": "on record"},
-    ("outcome", "range"): {"strongest influences": "moved most by"},
-    ("world", "outcome"): {"sign mostly reverses where": "has the other sign mostly where"},
-    ("organisation", "cases"): {"cases": "occasions"},
-    ("probability", "mean"): {"probability": "chances", "observed": "came", "forecasts": "chances given"},
-    ("crisis", "ended"): {"ongoing": "goes on"},
-}
-
 
 def file_name(block: Block) -> str:
     """Return the stem of a table's file name."""
-    name = re.sub(r"[^a-z0-9]+", "-", block.title.lower()).strip("-")
-    for current, released in RELEASED_NAMES.items():
-        if name == current or (current.endswith("-of") and name.startswith(current)):
-            return released + name.removeprefix(current)
-    return name
-
-
-def with_released_headings(block: Block) -> Block:
-    """Return a table with the column headings that its CSV file had when it was released."""
-    released = next((names for first, names in RELEASED_HEADINGS.items() if tuple(block.head[:2]) == first), {})
-    return block._replace(head=tuple(released.get(heading, heading) for heading in block.head))
+    return re.sub(r"[^a-z0-9]+", "-", block.title.lower()).strip("-")
 
 
 def write_rows(folder: Path, target: Path) -> list[str]:

@@ -51,7 +51,7 @@ def parse_factors(wanted: Iterable[str], ranges: Mapping[str, tuple[float, float
 
     `*` matches any characters. The default range is that of `ranges`, or else the limits in `article4 show rules --numbers`.
     If a parameter is named twice, the later range applies. The range of an integer parameter is narrowed to the integers in it.
-    A name may be written as a path (`parameters.NAME`). A retired parameter is left out with a warning.
+    A name may be written as a path (`parameters.NAME`).
 
     Raises:
         ValueError: No parameter matches, or a range is malformed or exceeds the listed one.

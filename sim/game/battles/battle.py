@@ -104,12 +104,6 @@ def next_turn(game: GamePosition, serial: int) -> int:
     return int(game.space.world.theatres["next_turn"][slot]) if slot >= 0 else NEVER
 
 
-def led_by(game: GamePosition, state: str) -> list[int]:
-    """Return the fights that a state commands itself, soonest turn first."""
-    mine = [serial for serial in fights_of(game.space, game.names.state(state)) if not is_left(game, serial, state)]
-    return sorted(mine, key=lambda serial: (next_turn(game, serial), serial))
-
-
 class Battle:
     """One fight on one day from one state's viewpoint. It copies the world state, so it can be used in a background thread."""
 

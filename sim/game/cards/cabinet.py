@@ -7,7 +7,7 @@ The way of an answer is `take`: `evaluation` checks it, the game's `record` logs
 the day when it is due `resolution` logs its outcome. `sim.rules.orders.card_actions.carry` applies each act to the world.
 """
 
-from sim.game.cards import dealing, previews, released_calls
+from sim.game.cards import dealing, previews
 from sim.game.cards.catalog import BASE_REQUEST, REACTION
 from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.evaluation import Advisers
@@ -23,7 +23,6 @@ from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.orders.edits import Refusal
 from sim.rules.vocab.cards import ASKED, asked_kind
 from sim.rules.world.buffer import StateBuffer
-from sim.utils.deprecation import Retired
 
 
 class Cabinet(Advisers):
@@ -173,18 +172,3 @@ class Cabinet(Advisers):
             return self.game.day + 1
         results = (max(one.day, self.game.day + 1) for one in self.card_log.due)
         return min(next_month(self.game.day), dealing.next_call(self), *results)
-
-    # Members of version 0.1.0 that the game no longer uses
-    outlook = Retired(None, released_calls.NO_OUTLOOK)
-    look_ahead = released_calls.look_ahead
-    odds = released_calls.odds
-    weigh_all = released_calls.weigh_all
-    foresee = released_calls.foresee
-    hear_council = released_calls.hear_council
-    left = released_calls.left
-    left_price = released_calls.left_price
-    seat = released_calls.seat
-    too_dear = released_calls.too_dear
-    beyond_purse = released_calls.beyond_purse
-    next_aims = released_calls.next_aims
-    choose_aim = released_calls.choose_aim

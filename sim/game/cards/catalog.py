@@ -1,14 +1,11 @@
 """Ids and data files of the generic cards, and the crisis intensity that their conditions read."""
 
 from pathlib import Path
-from typing import Any
 
 import numpy as np
-import yaml
 
 from sim.rules.vocab import kinds
 from sim.rules.world.layout import World
-from sim.utils.fast_yaml import LOADER
 
 DATA = Path(__file__).with_name("data")
 DECKS = ("decisions.yaml", "alliance.yaml", "neighbours.yaml", "home.yaml")
@@ -22,16 +19,9 @@ WORD = "your-word"
 """The card on which a promise fell due in version 0.1.0. Its saves may hold it."""
 WHOM = "whom"
 """The placeholder recipient of a promise: the state that the card is bound to."""
-NO_WEAR = "an answer has the same effect however often it is given"
 """The warning for the attributes with which version 0.1.0 weakened repeated answers."""
 IN_TROUBLE = 0.3
 """The intensity from which cards treat a crisis as serious."""
-
-
-def load_yaml(path: Path) -> dict[str, dict[str, Any]]:
-    """Load a shipped YAML file, with the C loader if available."""
-    found: dict[str, dict[str, Any]] = yaml.load(path.read_text(encoding="utf-8"), LOADER)
-    return found
 
 
 def hottest(world: World, place: int) -> float:

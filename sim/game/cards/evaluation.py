@@ -4,14 +4,12 @@ Acting on the cards is in `sim.game.cards.cabinet`.
 """
 
 import math
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable
 
 from sim.game.cards.card_orders import CardOrder, decision_for, fitting_requests, option_of, order_of
 from sim.game.cards.catalog import APPEAL, REACTION
 from sim.game.cards.generic_cards import FoundCard
 from sim.game.cards.government import Government
-from sim.game.cards.ledger import season_price
 from sim.game.cards.roles import Roles
 from sim.game.cards.subjects import possible_subjects
 from sim.game.core.finance_effects import cash_taken
@@ -162,17 +160,6 @@ class Advisers(Government):
         if not self.is_priced(name, answer):
             return 0.0
         return cash_taken(*self.script.effects_of(Act(self.state, name, answer, "works", whom)), self.state_index)
-
-    def price_of(self, order: Mapping[str, Any]) -> float:
-        """Return the cost in card points of an order given outside a card: lobbying, postponing a vote or mediating."""
-        if order.get("state") != self.state:
-            return 0
-        parameters = self.game.setting.parameters[0]
-        if order["kind"] == "lobby":
-            return season_price(order["value"])
-        if order["kind"] == "mediate":
-            return season_price(float(parameters["mediation_cost"]))
-        return season_price(float(parameters["postponement_cost"])) if order.get("option") == "postpone" else 0
 
     def refusal(self, name: str, answer: str, whom: str | None = None) -> str:
         """Return why an answer is unavailable today, or "" if it is available. `whom` defaults to `whom_of`."""

@@ -5,12 +5,10 @@ from collections.abc import Mapping
 from datetime import date
 from typing import NamedTuple
 
-from sim.game.cards.catalog import NO_WEAR
 from sim.game.core.objectives import localised_text
 from sim.rules.orders.card_actions import Act
 from sim.scenario.bytecode.compile_cards import Spot
 from sim.scenario.models.cards import AnswerEntry, CardEntry
-from sim.utils.deprecation import Retired
 from sim.utils.placeholders import fill_placeholders
 
 BEGINS = re.compile(r"(?:^|(?<=[.?!] ))the\b")
@@ -36,8 +34,6 @@ class Offer(NamedTuple):
     works: tuple[float, float, float]
     """The changes of threat, home and trust on success."""
     fails: tuple[float, float, float]
-    odds: Mapping[str, tuple[float, float]]
-    """Each open goal's probability if ministers settle the card, and with this answer; empty until computed."""
     refusal: str = ""
     """Why it is unavailable, or ""."""
     effects: tuple[str, ...] = ()
@@ -45,9 +41,6 @@ class Offer(NamedTuple):
     effects_on_failure: tuple[str, ...] = ()
     cash_unit: float = 0.0
     """The million USD in a month of funds if prices are shown in dollars, else 0."""
-    is_worn = Retired(False, NO_WEAR)
-    worth = Retired(1.0, NO_WEAR)
-    like = Retired("", NO_WEAR)
 
 
 class DealtCard(NamedTuple):

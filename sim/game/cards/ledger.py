@@ -8,16 +8,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
-from sim.game.cards.catalog import NO_WEAR
 from sim.rules.orders import card_actions
 from sim.rules.orders.card_actions import Act
 from sim.rules.orders.meter_readings import Meters
 from sim.scenario.models.bookmarks import AimEntry
-from sim.utils.deprecation import Retired
 
 ROUNDING = 1e-9
 UNREAD = Meters(0.0, 0.0, 0.0)
-NO_TALLY = "meters, influence and falls are read from the world"
 
 
 class Fall(NamedTuple):
@@ -32,8 +29,6 @@ class Due(NamedTuple):
 
     day: int
     act: Act
-    worth = Retired(1.0, NO_WEAR)
-    like = Retired("", NO_WEAR)
 
 
 class Promise(NamedTuple):
@@ -60,8 +55,6 @@ class CardResult(NamedTuple):
     """The influence that it gained or cost."""
     answer: str = ""
     """The answer that caused it, or ""."""
-    worth = Retired(1.0, NO_WEAR)
-    like = Retired("", NO_WEAR)
 
 
 class Turn(NamedTuple):
@@ -159,16 +152,6 @@ class Ledger(CardLog):
     aims: dict[str, AimEntry] = field(default_factory=dict)
     """With `reached`, a view of `Game.goals` in `Cabinet.ledger`. Checkpoints hold only what earlier versions recorded."""
     reached: list[Reached] = field(default_factory=list)
-
-    # Attributes and methods of version 0.1.0
-    sorts = Retired([], NO_WEAR)
-    worth = Retired(lambda sort: 1.0, NO_WEAR)
-    worth_of = Retired(lambda card, sort: 1.0, NO_WEAR)
-    alike = Retired(lambda sort: [], NO_WEAR)
-    failed, learnt = (Retired(0, "failures do not change later chances") for _ in range(2))
-    later, dry, heard, fought, seated = (Retired(0, NO_TALLY) for _ in range(5))
-    beyond, ground = (Retired({}, NO_TALLY) for _ in range(2))
-    war = Retired((0.0, 0.0, 0.0), NO_TALLY)
 
     def copy(self) -> "Ledger":
         """Return an independent copy. The items of its lists and dicts are immutable, so they are shared."""

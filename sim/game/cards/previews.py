@@ -52,7 +52,7 @@ def presented(cabinet: Advisers, name: str, whom: str) -> DealtCard:
         offers.append(
             Offer(
                 answer, entry, influence, months, game.today + timedelta(days=entry.days), cabinet.chance(card, entry, whom),
-                works, fails, {}, cabinet.refusal(name, answer, whom), tuple(what_it_does(cabinet, name, answer, whom)),
+                works, fails, cabinet.refusal(name, answer, whom), tuple(what_it_does(cabinet, name, answer, whom)),
                 effects_of(cabinet, outcome_act(cabinet, name, answer, "fails", whom)), cabinet.cash_unit,
             )
         )  # fmt: skip

@@ -70,16 +70,6 @@ class GamePosition:
         return fork
 
     @property
-    def course(self) -> GameBranch:
-        """The branch that is being played; the same as `branch`."""
-        return self.branch
-
-    @property
-    def courses(self) -> list[GameBranch]:
-        """All branches, by number; the same as `branches`."""
-        return self.branches
-
-    @property
     def day(self) -> int:
         """The next day to be simulated, as an ordinal."""
         return self._day.item(0)

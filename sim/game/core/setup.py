@@ -16,7 +16,6 @@ from sim.game.core.players import PERSON, Seats
 from sim.rules.calendars.schedule import take_due_steps
 from sim.rules.engine.day import OF_NOBODY, simulate_until
 from sim.rules.engine.pool_growth import POOLS, layout_with, resized
-from sim.rules.engine.replay import advance_to
 from sim.rules.engine.run import Run
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
@@ -72,7 +71,8 @@ def _with_room(start: Start) -> Start:
     drawn = start.space.drawn
     for seed in TRIAL_SEEDS:
         run = Run(start, seed)
-        advance_to(run, run.last_day + 1)
+        for _ in run.live(until=run.last_day + 1):
+            pass
         rows = {pool.name: len(getattr(run.space.world, pool.name)) for pool in POOLS.values()}
         drawn = layout_with(
             drawn, {name: 2 * size for name, size in rows.items() if size > len(getattr(start.space.world, name))}

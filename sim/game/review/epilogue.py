@@ -1,63 +1,16 @@
-"""What an ending recalls: each goal's result, who helped whom, and a state's deadliest war."""
+"""What an ending recalls: who helped whom, and a state's deadliest war."""
 
 from datetime import date
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
-from sim.game.cards.ledger import Reached, Turn
 from sim.game.core.monthly_samples import TerritorialWar, waged
 from sim.rules.vocab import deeds, kinds
-from sim.scenario.models.bookmarks import AimEntry
 
 if TYPE_CHECKING:
-    from sim.game.cards.cabinet import Cabinet
     from sim.game.core.position import GamePosition
 
-BARELY = 4.0
-"""The margin, in meter points, below which a goal was narrowly reached or missed."""
-FAILED = ("fails", "broken")
-"""The act parts that report a failed answer."""
 GREAT = 1000.0
 """The deaths from which an interstate fight counts as a war, following the usual convention."""
-
-
-class GoalResult(NamedTuple):
-    """A goal's result, and the answer that helped it most or, if it was missed, harmed it most."""
-
-    name: str
-    entry: AimEntry
-    reached: Reached
-    turn: Turn | None
-
-    @property
-    def is_won(self) -> bool:
-        """Whether the goal was reached."""
-        return self.reached.room >= 0.0
-
-    @property
-    def is_close(self) -> bool:
-        """Whether the margin was narrow."""
-        return abs(self.reached.room) < BARELY
-
-
-def goal_results(cabinet: "Cabinet") -> list[GoalResult]:
-    """Return the goals assessed so far, in date order."""
-    ledger, found = cabinet.ledger, []
-    for one in ledger.reached:
-        aim = ledger.aims[one.aim]
-        if aim.level is None:
-            found.append(GoalResult(one.aim, aim, one, None))
-            continue
-        sign = 1.0 if one.room >= 0.0 else -1.0
-        place = ("threat", "home", "trust").index(aim.level)
-        helped = -1.0 if aim.level == "threat" else 1.0
-        parts = ("works", "kept") if one.room >= 0.0 else ("works", "kept", *FAILED)  # a failed answer gets no credit for a goal
-        told = [tell for tell in ledger.told if tell.day < one.day and tell.part in parts]
-        best = max(told, key=lambda tell: sign * helped * tell.moves[place], default=None)
-        turn = None
-        if best is not None and sign * helped * best.moves[place] > 0.0:
-            turn = next((turn for turn in reversed(ledger.turns) if turn.card == best.card and turn.day <= best.day), None)
-        found.append(GoalResult(one.aim, aim, one, turn))
-    return found
 
 
 def troops_arrived(game: "GamePosition") -> dict[tuple[str, str], set[int]]:

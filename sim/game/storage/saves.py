@@ -9,24 +9,18 @@ import zlib
 from datetime import date
 from itertools import pairwise
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
+from sim import __version__
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.storage import format1
-from sim.game.storage.capture import Capture, branch_of, capture, header_of
-from sim.game.storage.replay_loader import beginning_of, laid, lay_branches, remedy
+from sim.game.storage.capture import Capture, capture
 from sim.game.storage.restore import restore
 from sim.game.storage.save_file import SaveError, parse, peek_number, read_bytes, read_header, write_save
 from sim.game.storage.save_header import LAST_NUMBER, Header, header_from, is_newer
-from sim.scenario.errors import ScenarioError
-from sim.utils.deprecation import moved_attribute
+from sim.scenario.errors import ScenarioError, quote
 from sim.utils.escaping import single_line
-
-__all__ = [
-    "ENDING", "Replayed", "SaveError", "SaveInfo", "beginning_of", "branch_of", "content_of", "header_of", "info", "laid",
-    "lay_branches", "listing", "load", "next_number", "remedy", "replay", "save",
-]  # fmt: skip
 
 ENDING = ".article4"
 
@@ -75,11 +69,6 @@ def save(game: Game | Capture, path: str | Path, title: str = "", number: int | 
     return path
 
 
-def content_of(game: Game) -> bytes:
-    """Return the content that a save of the game would have, to go with `header_of`."""
-    return capture(game).content()
-
-
 def load(path: str | Path) -> Game:
     """Open a saved game of any released version. The file is never changed.
 
@@ -109,7 +98,10 @@ def load(path: str | Path) -> Game:
 
 
 def _remedy(header: Header) -> str:
-    return remedy(header) if is_newer(header.version) else "it is damaged or was edited: load an earlier save"
+    if is_newer(header.version):
+        newer = f"it was saved by version {quote(header.version)}, which is newer than this one ({__version__})"
+        return f"{newer}: load it with that version"
+    return "it is damaged or was edited: load an earlier save"
 
 
 def info(path: Path) -> SaveInfo:
@@ -175,8 +167,3 @@ def replay(path: str | Path) -> Replayed:
                     f"{course.number}: the file or this installation was modified; `article4 play` still opens it as saved"
                 )
     return Replayed(game, game.digest(), len(game.branch.entries))
-
-
-def __getattr__(name: str) -> Any:
-    """Return `autosave` or `RING`, which the first release had in this module, with a warning."""
-    return moved_attribute(__name__, name, *(["sim.game.storage.autosaves"] if name in ("autosave", "RING") else []))

@@ -230,15 +230,3 @@ def tip_row(ui: Ui, tips: TooltipStack, row: TipRow, box: Box, id: str, live: bo
         if live:
             ui.hit(id, box, focusable=False, text=row.label)
             tips.offer(ui, id, box, row.tip)
-
-
-def key_cap(ui: Ui, x: float, y: float, text: str, on: bool = False, right: bool = False) -> float:
-    """Draw a key cap and return its width. With `right`, `x` is its right edge."""
-    if not text:
-        return 0.0
-    c = ui.colours
-    wide = max(17.0, ui.text_width(text, 11, "bold") + 8)
-    left = x - wide if right else x
-    ui.box((left, y, wide, 17), c.gold if on else c.pressed, 3, None if on else c.edge)
-    ui.middle_text(Box(left, y, wide, 16), text, 11, c.dark if on else c.second, "bold")
-    return wide

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.theme import Tint, mix_colours, with_alpha
-from sim.gui.kit.tooltips import Tell, Tip, TooltipStack, key_cap
+from sim.gui.kit.tooltips import Tell, Tip, TooltipStack
 
 DISABLED_WORDS = {"action": "unavailable", "value": "cannot be changed"}
 
@@ -293,20 +293,3 @@ def bar(ui: Ui, box: Box, share: float, colour: Tint) -> None:
     """Draw a thin progress bar, filled to `share` (0 to 1)."""
     ui.fill(box, (30, 43, 58))
     ui.fill((box.x, box.y, box.w * min(1.0, max(0.0, share)), box.h), colour)
-
-
-__all__ = [
-    "bar",
-    "button",
-    "chip",
-    "choice_chip",
-    "drop_down",
-    "explain",
-    "heading",
-    "key_cap",
-    "slider",
-    "tabs",
-    "term",
-    "tips_of",
-    "toggle",
-]

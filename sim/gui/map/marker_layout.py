@@ -6,8 +6,6 @@ A marker stays at its location. Overlapping markers are pushed apart by at most 
 import math
 from collections.abc import Sequence
 
-import numpy as np
-
 from sim.gui.kit.boxes import Box
 
 ROUNDS = 60
@@ -38,11 +36,3 @@ def separate_markers(signs: Sequence[Box], free: Box) -> list[Box]:
         if not moved:
             break
     return boxes
-
-
-def covering(one: np.ndarray, other: np.ndarray) -> np.ndarray:
-    """Return the overlap cost of boxes, given as (left, top, width, height) on the last axis."""
-    start = np.maximum(one[..., :2], other[..., :2])
-    end = np.minimum(one[..., :2] + one[..., 2:], other[..., :2] + other[..., 2:])
-    area = np.clip(end - start, 0.0, None).prod(axis=-1)
-    return area + np.where(area > 0.0, COVERED, 0.0)

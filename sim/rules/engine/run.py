@@ -5,7 +5,7 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
-from sim.rules.engine.day import AT_AN_ERROR, OF_NOBODY, TO_BE_ANSWERED, TO_BE_DRAINED, begin_if_new, simulate_until
+from sim.rules.engine.day import OF_NOBODY, TO_BE_DRAINED, begin_if_new, simulate_until
 from sim.rules.engine.pool_growth import larger_layout, resized
 from sim.rules.vocab import kinds
 from sim.rules.world.buffer import StateBuffer
@@ -180,6 +180,3 @@ class Run:
             rulings.extend(part.rulings)
         rows = np.concatenate([part.view(np.int64) for part in events])  # as plain numbers, for the same reason as in `drain`
         return rows.view(events[0].dtype), rulings
-
-
-__all__ = ["AT_AN_ERROR", "TO_BE_ANSWERED", "Drained", "Ruling", "Run", "drain"]

@@ -15,7 +15,6 @@ from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import (
     MergedSource,
 )
-from sim.utils.deprecation import warn_deprecated
 
 TAKEN_OUT = ("remove", "replace")
 
@@ -71,14 +70,12 @@ def cut_entries(
 
 
 def _current_path(base: MergedSource, text: str) -> KeyPath:
-    """Parse the path of an entry to delete. One of an older format is translated, with a warning."""
+    """Parse the path of an entry to delete. One of an older format is translated."""
     if _has(base, path_of(text)):
         return path_of(text)
     from sim.scenario.migration.old_paths import upgrade_path  # slow to import, and rarely needed
 
-    if (current := upgrade_path(text)) != text:
-        warn_deprecated(f"`{text}`", f"use `{current}`")
-    return path_of(current)
+    return path_of(upgrade_path(text))
 
 
 def _has_vanished(base: MergedSource, path: KeyPath, shipped: list[str]) -> bool:

@@ -13,8 +13,6 @@ from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
 from sim.scenario.merging.authorship import OPTION
 from sim.scenario.merging.state_names import settle_states
-from sim.scenario.migration.old_overrides import OldOverrideError, OldOverrides
-from sim.scenario.migration.old_paths import rename_draft_keys
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.migration.upgrade_keys import apply_changes, find_changes
 from sim.scenario.models.bookmarks import ADDED_CRISIS
@@ -26,10 +24,9 @@ from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.pair_keys import split_pair
-from sim.scenario.reader.renamed_keys import follow_path, rename_path
+from sim.scenario.reader.renamed_keys import follow_path
 from sim.scenario.reader.strict_yaml import read_text
 from sim.scenario.validation.pydantic_errors import dotted
-from sim.utils.deprecation import warn_deprecated
 
 FIXED = ("format", "include", "extends", "remove", "replace")
 """Keys that control how files are read. They cannot be overridden, because overrides apply after reading."""
@@ -41,36 +38,17 @@ def overridden(
 ) -> list[Diagnostic]:
     """Apply `path=value` overrides in order and return their errors. An invalid override changes nothing.
 
-    Each override is appended to `applied` with every path that it sets, which for one of an older format may be several.
+    Each override is appended to `applied` with the path that it sets.
     """
     faults: list[Diagnostic] = []
-    old_paths = OldOverrides(written)
     for text in overrides:
         try:
-            for current in _translate(old_paths, text):
-                path = _set(written, current)
-                if applied is not None:
-                    applied.append((text, path))
+            path = _set(written, text)
+            if applied is not None:
+                applied.append((text, path))
         except ScenarioError as error:
             faults += error.faults
     return faults
-
-
-def _translate(old_paths: OldOverrides, text: str) -> list[str]:
-    """Return the override itself, or its replacements if it has a path of an older format. Raises ScenarioError."""
-    name, sign, value = text.partition("=")
-    is_current = old_paths.scenario.value(tuple(name.split("."))) is not None
-    if not is_current and (renamed := rename_path(rename_draft_keys(name))) != name:
-        warn_deprecated(f"`{name}`", f"use `{renamed}`")
-        name, text = renamed, f"{renamed}{sign}{value}"
-    if not value.strip() or not name.strip().startswith(("organisations.", "events.")):
-        return [text]
-    try:
-        translated = old_paths.translate(name, _read_value(text, value).data)
-    except OldOverrideError as error:
-        column = len(name.rpartition(".")[0] if error.code == "unknown-key" else name) + 1
-        raise ScenarioError([_fault(text, column, error.code, str(error), error.hint)]) from None
-    return [text] if translated is None else translated
 
 
 def _set(written: MergedSource, text: str) -> KeyPath:
@@ -82,7 +60,7 @@ def _set(written: MergedSource, text: str) -> KeyPath:
     parts, data = _with_state_ids(written, name.split("."), document)
     path = _existing_path(written, text, parts)
     holder = _holder(written, text, path)
-    apply_changes(find_changes(data, follow_path(path)[1], is_old=True))  # an override declares no format
+    apply_changes(find_changes(data, follow_path(path)[1], is_old=False))  # an older file's expectation may have old keys
     holder[int(path[-1]) if isinstance(holder, list) else path[-1]] = data
     _replace_origins(written, path, document)
     return path

@@ -26,7 +26,6 @@ from sim.scenario.reader.catalogues import Translations
 from sim.scenario.reader.discovery import find
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import OWN_KEYS, MergedSource
-from sim.utils.deprecation import warn_deprecated
 from sim.utils.escaping import for_terminal
 from sim.utils.fast_yaml import DUMPER
 from sim.utils.gc_control import gc_paused
@@ -108,25 +107,14 @@ class Resolved(NamedTuple):
         return steps if steps and steps[-1].value == self.written.value(path) else []
 
     def _find_path(self, dotted: str) -> KeyPath:
-        """Parse a path, with list indices as numbers. One of an older format is translated, with a warning."""
-        from sim.scenario.merging.state_names import StateNames  # deferred: these import the schema
-        from sim.scenario.migration.old_paths import upgrade_path
-        from sim.scenario.models.introspection import SCENARIO
+        """Parse a path, with list indices as numbers."""
+        from sim.scenario.merging.state_names import StateNames  # deferred: it imports the schema
 
         if self.written.value(path_of(dotted)) is None:
             dotted = ".".join(StateNames(self.written, MergedSource({}, self.written.origins)).path(dotted.split("."), ("why",)))
-        current = dotted if self.written.value(path_of(dotted)) is not None else upgrade_path(dotted)
         path: KeyPath = ()
-        for part in path_of(current):
+        for part in path_of(dotted):
             path = (*path, int(part) if str(part).isdecimal() and isinstance(self.written.value(path), list) else part)
-        if current == dotted:
-            return path
-        # The setting may be part of a wider value, such as a vote that is written as one word.
-        while len(path) > 3 and self.written.value(path) is None and self.written.value(path[:3]) is not None:
-            if isinstance(self.written.value(path[:-1]), dict) and SCENARIO.default_at(path) is not None:
-                break
-            path = path[:-1]
-        warn_deprecated(f"`{dotted}`", f"use `{'.'.join(map(str, path))}`")
         return path
 
     def _never(self, path: KeyPath, dotted: str) -> Diagnostic:

@@ -9,17 +9,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-import yaml
-
 from sim.scenario.errors import Diagnostic, ScenarioError, Source, SourceLocation
 from sim.scenario.migration.aliases import Aliases
-from sim.scenario.migration.old_paths import rename_draft_key
-from sim.scenario.migration.parsed_text import ParsedText, nodes
+from sim.scenario.migration.parsed_text import ParsedText
 from sim.scenario.migration.rewrite_keys import rewrite_keys
 from sim.scenario.migration.rewriting import Edit, Files, apply_keeping_comments, insert_pair
 from sim.scenario.migration.upgrade_keys import Inherited, look_up_in
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
-from sim.scenario.migration.upgrade_paths import overrides, paths_by_cases
+from sim.scenario.migration.upgrade_paths import paths_by_cases
 from sim.scenario.reader.document import Document, FileDocument
 from sim.scenario.reader.formats import FIRST_WITH_NEW_KEYS, FORMAT, FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.renamed_keys import ROOT
@@ -33,10 +30,6 @@ class MigrationStep(NamedTuple):
     of: int
     why: str
     edits: Callable[["Files"], Iterable[tuple[Path, Edit]]]
-
-
-DRAFT = 0
-"""The format of files from before the first release, which declare none."""
 
 
 class UpgradedText(NamedTuple):
@@ -95,8 +88,8 @@ def _migrate(
     main = next(iter(documents))
     current = dict(documents)
     changes: dict[Path, list[str]] = {path: [] for path in documents}
-    # A file of the current format may still have deprecated keys.
-    for step in STEPS[min(format_of(documents[main]), FIRST_WITH_NEW_KEYS - 1) : to]:
+    # A file of the current format may still have old keys.
+    for step in STEPS[min(format_of(documents[main]), FIRST_WITH_NEW_KEYS - 1) - 1 : to - 1]:
         planned = sorted({*step.edits(Files(main, current, texts, parents))}, reverse=True)
         for path, text in texts.items():
             if edits := [edit for file, edit in planned if file == path and edit.old != edit.new]:
@@ -142,28 +135,16 @@ def _relocate(new: Document, old: Document) -> Document:
 
 
 def format_of(document: Document) -> int:
-    """Return the format that a main file declares; drafts declare none. Raises ScenarioError for an unknown format."""
+    """Return the format that a main file declares. Raises ScenarioError for an unknown format."""
     if not isinstance(document.data, dict):
         raise ScenarioError([document.fault("wrong-type", (), "a scenario is a mapping, such as `id: my-scenario`")])
-    found = document.data.get("format", DRAFT)
-    if type(found) is not int or not DRAFT <= found <= FORMAT:
-        message = f"format {found} is not supported: this version reads 1 to {FORMAT}, and upgrades unnumbered drafts"
+    found = document.data.get("format")
+    if found is None:
+        raise ScenarioError([document.fault("missing-key", (), "the scenario declares no format", f"write `format: {FORMAT}`")])
+    if type(found) is not int or not 1 <= found <= FORMAT:
+        message = f"format {found} is not supported: this version reads 1 to {FORMAT}"
         raise ScenarioError([document.fault("unknown-format", ("format",), message)])
     return found
-
-
-def _from_drafts(files: Files) -> Iterable[tuple[Path, Edit]]:
-    """Migrate format 0 to 1: declare the format and rename keys."""
-    yield from _say_format(files, 1)
-    for file, text in files.texts.items():
-        for path, node in nodes(ParsedText(text).root):
-            for key, _ in node.value if isinstance(node, yaml.MappingNode) else ():
-                if name := rename_draft_key((*path, key.value)):
-                    yield file, files.edit(file, key, key.value, name)
-        for begin, override in overrides(text):
-            *way, last = override.partition("=")[0].split(".")
-            if name := rename_draft_key((*way, last)):
-                yield file, Edit(begin + len(".".join((*way, ""))), last, name)
 
 
 def _law_by_cases(files: Files) -> Iterable[tuple[Path, Edit]]:
@@ -200,14 +181,11 @@ def _would_be_measured(files: Files, inherited: Inherited) -> bool:
 def _say_format(files: Files, number: int) -> Iterable[tuple[Path, Edit]]:
     """Set the format number in the main file."""
     root = ParsedText(files.texts[files.main]).root
-    if declared := next((value for key, value in root.value if key.value == "format"), None):
-        yield files.main, files.edit(files.main, declared, declared.value, str(number))
-    else:
-        yield files.main, insert_pair(root, root.value[0][0], f"format: {number}")
+    declared = next(value for key, value in root.value if key.value == "format")
+    yield files.main, files.edit(files.main, declared, declared.value, str(number))
 
 
 STEPS: tuple[MigrationStep, ...] = (
-    MigrationStep(DRAFT, "files declare their format; some keys are renamed", _from_drafts),
     MigrationStep(1, "charters are organised by case", _law_by_cases),
     MigrationStep(2, "keys are only added", lambda files: ()),
     MigrationStep(3, "one key for each thing; a card comes once by default", _one_word_for_each_thing),
@@ -217,6 +195,6 @@ STEPS: tuple[MigrationStep, ...] = (
     MigrationStep(7, "a leader's character is added", lambda files: ()),
     MigrationStep(8, "keys of questions and rulers are added", lambda files: _say_format(files, FORMAT)),
 )
-"""The migration steps, indexed by the format that each starts from."""
-if tuple(step.of for step in STEPS) != tuple(range(FORMAT)):
+"""The migration steps, in the order of the formats that they start from."""
+if tuple(step.of for step in STEPS) != tuple(range(1, FORMAT)):
     raise AssertionError("every older format needs a migration to the next")

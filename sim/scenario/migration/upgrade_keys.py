@@ -34,7 +34,7 @@ def find_changes(data: Any, kind: str, is_old: bool, inherited: Inherited = lamb
     Args:
         data: A scenario, or a part of it.
         kind: Its kind in `renamed_keys`.
-        is_old: Whether it is of an older format. Otherwise only deprecated keys change, and no meaning.
+        is_old: Whether it is of an older format. Otherwise only old keys change, and no meaning.
         inherited: The values of its parents.
     """
     for path, name, entry in walk(data, kind):
@@ -137,7 +137,7 @@ def look_up_in(parents: Sequence[Mapping[str, Any]], replaced: Any) -> Inherited
 
 
 def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> None:
-    """Bring a scenario's own data to the current format in place. A file of that format is warned of deprecated keys."""
+    """Bring a scenario's own data to the current format in place. A file of that format is warned of old keys."""
     number = own.data.get("format")
     is_old = number not in FORMATS_WITH_NEW_KEYS
     inherited = look_up_in(parents, own.data.get("replace"))
@@ -146,15 +146,15 @@ def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> N
         if old and new:
             remedy = f"write `{new}: {value}`" if value else f"write `{new}`"
             own.warnings += (own.fault(
-                "renamed-key", (*path, old), f"`{old}` is deprecated here", f"{remedy}, or run `article4 upgrade`", at_key=True,
-                severity="warning",
+                "renamed-key", (*path, old), f"`{old}` is an older key", f"{remedy}, or run `article4 upgrade`",
+                at_key=True, severity="warning",
             ),)  # fmt: skip
     cards = {"cards": own.data.get("cards")}
     guards = list(find_guard_changes(cards, ROOT, is_old, inherited))
     for path, _, _, new, value in () if is_old else guards:
         if new:
             own.warnings += (own.fault(
-                "renamed-key", (*path, "past"), "`past` is deprecated", f"write `if: {value}`, or run `article4 upgrade`",
+                "renamed-key", (*path, "past"), "`past` is an older key", f"write `if: {value}`, or run `article4 upgrade`",
                 at_key=True, severity="warning",
             ),)  # fmt: skip
     if guards:

@@ -61,19 +61,19 @@ class SeatStart(Strict):
     office: Office = Field(
         "minister",
         description="has no effect: a country is shown by its leader's portrait",
-        json_schema_extra={"deprecated": True},
+        json_schema_extra={"old": True},
     )
     begins: Levels = Field(
-        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"deprecated": True}
+        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"old": True}
     )
     drawn_to: Levels = Field(
-        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"deprecated": True}
+        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"old": True}
     )
     treasury: Annotated[float, Field(ge=0, le=20)] = Field(
-        2.0, description="has no effect: money is the state's treasury", json_schema_extra={"deprecated": True}
+        2.0, description="has no effect: money is the state's treasury", json_schema_extra={"old": True}
     )
     income: Annotated[float, Field(ge=0, le=5)] = Field(
-        1.0, description="has no effect: money is the state's treasury", json_schema_extra={"deprecated": True}
+        1.0, description="has no effect: money is the state's treasury", json_schema_extra={"old": True}
     )
     aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)] = Field(alias="goals")
 

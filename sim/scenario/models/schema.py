@@ -31,8 +31,6 @@ from sim.scenario.models.common import (
     Strict,
     Text,
 )
-from sim.scenario.models.common import Coded as Coded
-from sim.scenario.models.common import first_day_of as first_day_of
 from sim.scenario.models.crises import ActorEntry, At, AxisEntry, CrisisEffect, FrontTownEntry, Located, TownEntry
 from sim.scenario.models.effects import Effect
 from sim.scenario.models.endings import EndingEntry, IndicatorEntry

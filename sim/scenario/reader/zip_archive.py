@@ -13,8 +13,7 @@ from shutil import rmtree
 
 from sim.scenario.archive_paths import register_archive
 from sim.scenario.errors import Diagnostic, ScenarioError, quote
-from sim.scenario.reader.main_files import MAIN_FILE as MAIN_FILE
-from sim.scenario.reader.main_files import main_files
+from sim.scenario.reader.main_files import MAIN_FILE, main_files
 from sim.utils.archives import UNREADABLE, UnsupportedArchive, content_entries, member_chunks
 from sim.utils.atomic_files import write_atomically
 from sim.utils.cache_dirs import ENTRY_NAME, usable_folder

@@ -13,10 +13,8 @@ from pathlib import Path
 from sim.scenario.errors import Diagnostic, quote
 from sim.scenario.record.record_reader import RecordError as RecordError
 from sim.scenario.record.record_reader import RecordSource, read_record, report, unknown_label
-from sim.scenario.record.record_schema import MEASURES as MEASURES
 from sim.scenario.record.record_schema import OTHER_OUTCOMES, POSITIONS, SEAT_OUTCOMES, TYPES, DecisionRecord, Row
 from sim.scenario.record.record_schema import RECOGNITION as RECOGNITION
-from sim.scenario.record.record_values import STATE as STATE
 from sim.scenario.record.record_values import states_in as states_in
 
 ANSWERS = ("none", "words", "mission", "aid", "troops")

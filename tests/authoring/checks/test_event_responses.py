@@ -124,7 +124,7 @@ def test_the_command(tmp_path, capsys):
 def test_a_command_gives_the_warnings_of_its_answer_even_if_quiet_and_no_advice(tmp_path, capsys):
     path = tmp_path / "world.yaml"
     path.write_text(WORLD.replace("neighbours: [ALF, GAM]", "neighbours: [ALF, GAM, GAM]", 1), encoding="utf-8")
-    for command in (["run", str(path)], ["why-not", str(path), "storm"], ["explain", str(path), "storm"]):
+    for command in (["run", str(path)], ["explain", "--conditions", str(path), "storm"], ["explain", str(path), "storm"]):
         for options in ([], ["--quiet"]):
             assert main([*command, *options]) == 0
             printed = capsys.readouterr().err
@@ -135,7 +135,7 @@ def test_days_since_what_never_happened_are_told_as_such(tmp_path, capsys):
     path = tmp_path / "world.yaml"
     text = WORLD.replace("when: year > 2100", "when: days_since(storm) < 0").replace("at: 2000-01-20", "at: 2001-12-20")
     path.write_text(text, encoding="utf-8")
-    assert main(["why-not", str(path), "never", "--quiet"]) == 0
+    assert main(["explain", "--conditions", str(path), "never", "--quiet"]) == 0
     assert "4,000,000, because it had not happened" in capsys.readouterr().out
 
 

@@ -118,19 +118,19 @@ def test_what_is_no_number_fails_whatever_the_bounds(tmp_path, capsys):
     path.write_text(MINIMAL + NO_NUMBERS, encoding="utf-8")
     outcomes = list(run_expectations(str(path), ExpectationOptions()))
     assert [outcome.verdict() for outcome in outcomes] == ["fails: a run produced no number"] * 4
-    assert main(["test", str(path), "--quiet"]) == 1
+    assert main(["check", "--expect", str(path), "--quiet"]) == 1
     assert "nan" not in capsys.readouterr().out
 
 
 def test_the_command_prints_a_table_and_fails_when_one_does(world, capsys):
-    assert main(["test", str(world), "--runs", "3", "--quiet"]) == 1
+    assert main(["check", "--expect", str(world), "--runs", "3", "--quiet"]) == 1
     printed = capsys.readouterr().out
     assert "There is a raid" in printed and "100.0 %" in printed and "at least 100.0 %" in printed
     assert "3 of 5 hold" in printed
-    assert main(["test", str(world), "--runs", "3", "--json"]) == 1
+    assert main(["check", "--expect", str(world), "--runs", "3", "--json"]) == 1
     rows = [json.loads(line) for line in capsys.readouterr().out.splitlines()]
     assert {row["expectation"]: row["holds"] for row in rows}["raid"] is True
-    assert main(["test", "tests/worlds/minimal.yaml"]) == 0
+    assert main(["check", "--expect", "tests/worlds/minimal.yaml"]) == 0
     assert "has no `expect:` block" in capsys.readouterr().err
 
 
@@ -201,27 +201,27 @@ def test_the_numbers_that_a_clause_compares_are_found(clause, numbers):
 def test_the_command_tells_a_timeline(tmp_path, capsys):
     path = tmp_path / "world.yaml"
     path.write_text(MINIMAL + WAITING, encoding="utf-8")
-    assert main(["why-not", str(path), "waits"]) == 0
+    assert main(["explain", "--conditions", str(path), "waits"]) == 0
     printed = capsys.readouterr().out
     assert "waits did not happen in seed 1" in printed
     assert "so it could not happen: never true was credibility(PACT) > 2" in printed
-    assert main(["why-not", str(path), "follows"]) == 0
+    assert main(["explain", "--conditions", str(path), "follows"]) == 0
     assert "ask why waits did not happen" in capsys.readouterr().out
-    assert main(["why-not", str(path), "rare"]) == 0
+    assert main(["explain", "--conditions", str(path), "rare"]) == 0
     assert "it did not occur by chance" in capsys.readouterr().out
-    assert main(["why-not", str(path), "hooked"]) == 0
+    assert main(["explain", "--conditions", str(path), "hooked"]) == 0
     assert "it follows leader_died (state BET), on the next day; this never occurred" in capsys.readouterr().out
-    assert main(["why-not", str(path), "barred"]) == 0
+    assert main(["explain", "--conditions", str(path), "barred"]) == 0
     printed = capsys.readouterr().out
     assert "it follows crisis_opened (state BET), on the next day; this occurred on 2000-05-04" in printed
     assert "on 2000-05-05 it was due but blocked: credibility(PACT) > 2" in printed
-    assert main(["why-not", str(path), "elsewhere"]) == 0
+    assert main(["explain", "--conditions", str(path), "elsewhere"]) == 0
     printed = capsys.readouterr().out
     assert "this never occurred; 3 more of its kind were about other states" in printed
     assert "so crisis_opened never occurred in the required form" in printed
-    assert main(["why-not", str(path), "scarce"]) == 0
+    assert main(["explain", "--conditions", str(path), "scarce"]) == 0
     assert "hazard.if: stability(BET) > 2" in capsys.readouterr().out
-    assert main(["why-not", str(path), "raid", "--json"]) == 0
+    assert main(["explain", "--conditions", str(path), "raid", "--json"]) == 0
     assert json.loads(capsys.readouterr().out)["fired"] == ["2000-05-04"]
-    assert main(["why-not", str(path), "waist"]) == 1
+    assert main(["explain", "--conditions", str(path), "waist"]) == 1
     assert 'did you mean "waits"' in capsys.readouterr().err

@@ -118,5 +118,5 @@ def test_why_not_says_that_a_ruling_is_no_vote_on_troops(tmp_path, capsys):
     path.write_text(
         with_events(events, contestable("border")) + "parameters: {vote_habit: -1, ruling_scale: 0.9}\n", encoding="utf-8"
     )
-    main(["why-not", str(path), "sulk", "--seed", "1"])
+    main(["explain", "--conditions", str(path), "sulk", "--seed", "1"])
     assert "a ruling has its own hook: claim_rejected" in capsys.readouterr().out

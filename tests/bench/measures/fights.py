@@ -13,12 +13,13 @@ from sim.experiments.hindcast import baselines
 from sim.experiments.hindcast.conditional_forecasts import crisis_now, forecast_origins
 from sim.experiments.hindcast.conflict_outcomes import LONGEST, YEAR
 from sim.experiments.hindcast.hindsight import without_hindsight
-from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of, world_with
+from sim.experiments.hindcast.questions import questions_of, record_of, world_with
 from sim.experiments.hindcast.scores import paired_losses, scored
 from sim.rules.vocab import history
 from sim.rules.vocab.theatre import OUTCOMES
 from sim.scenario.build import build
 from sim.scenario.record.late_start import history_with
+from sim.scenario.record.recorded_decisions import read_occasions
 
 RECORD = record_of("real-timeline")
 OTHERS, FURTHER = RECORD.parent / "other-fights", RECORD.parent / "further-crises"

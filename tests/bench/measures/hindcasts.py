@@ -14,10 +14,11 @@ import yaml
 from bench.measures.figure import ROOT, Figure, interval, scaled, table
 
 from sim.experiments.hindcast.hindsight import without_hindsight
-from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of, world_with
+from sim.experiments.hindcast.questions import questions_of, record_of, world_with
 from sim.experiments.hindcast.runner import WITH_HINDSIGHT, hindcast
 from sim.experiments.hindcast.tables import as_values
 from sim.scenario.build import build
+from sim.scenario.record.recorded_decisions import read_occasions
 from sim.utils.atomic_files import rewrite_file
 
 RECORD = record_of("real-timeline")

@@ -22,7 +22,7 @@ LAYOUTS = {
 def packed(tmp_path_factory):
     folder = tmp_path_factory.mktemp("packed")
     assert main(["new", "mine", "--into", str(folder)]) == 0
-    assert main(["pack-world", str(folder / "mine"), "--out", str(folder / "world.zip")]) == 0
+    assert main(["pack", str(folder / "mine"), "--out", str(folder / "world.zip")]) == 0
     assert main(["batch", str(folder / "mine"), "--runs", "2", "--jobs", "1", "--quiet", "--out", str(folder / "b")]) == 0
     assert main(["pack", str(folder / "b"), "--out", str(folder / "b.zip")]) == 0
     return folder

@@ -78,7 +78,7 @@ def test_a_condition_that_never_holds_gets_one_message_with_the_remedy(printed):
 
 
 def test_an_expectation_counts_the_runs_that_have_it(folder, printed):
-    done = command("test", folder / "world.yaml")
+    done = command("check", "--expect", folder / "world.yaml")
     some = next(line for line in done.stdout.splitlines() if "some" in line)
     assert f" {table(folder / 'out', 'runs')['measure_then'].count()} " in some and "holds" in some
     assert "none: no run qualifies: change the `if`" in done.stdout

@@ -172,12 +172,13 @@ def test_csv_exports_keep_their_released_headings(whole):
     lab.report("sweep", tables="tables", figures="figures")
     lab.report(whole / "compare" / "tutorial", out="page.html", tables="tables")
     headings = {path.stem: path.read_text(encoding="utf-8").splitlines()[0] for path in Path("tables").glob("*.csv")}
-    assert headings["what-moves-the-outcomes-of-tutorial"] == "outcome,range,moved most by"
+    assert headings["what-influences-the-outcomes-of-tutorial"] == "outcome,range,strongest influences"
     assert (
-        headings["does-the-difference-between-the-worlds-hold"]
-        == "world,outcome,change,differs at,same sign,has the other sign mostly where"
+        headings["does-the-difference-between-the-scenarios-hold"]
+        == "world,outcome,change,differs at,same sign,sign mostly reverses where"
     )
-    assert headings["appeals-and-what-they-brought"].startswith("crisis,state,asked of,asked,") and "who-is-still-in" in headings
+    assert headings["appeals-and-their-outcomes"].startswith("crisis,state,council,asked,")
+    assert "membership-by-year" in headings
     assert any(Path("figures").glob("tutorial-*-influences.pdf"))
 
 

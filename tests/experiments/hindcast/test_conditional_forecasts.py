@@ -9,13 +9,13 @@ import pytest
 from sim.cli.app import run_command_line
 from sim.experiments.hindcast.conditional_forecasts import forecast, forecast_origins, futures
 from sim.experiments.hindcast.members import chance_of_a_yes
-from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of
+from sim.experiments.hindcast.questions import questions_of, record_of
 from sim.rules.engine.crisis_rollouts import draw_hidden
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.scenario.build import build
 from sim.scenario.load import load
-from sim.scenario.record.recorded_decisions import TROOPS, WORDS
+from sim.scenario.record.recorded_decisions import TROOPS, WORDS, read_occasions
 from sim.scenario.record.replay_record import as_recorded
 
 WORLD = "real-timeline"

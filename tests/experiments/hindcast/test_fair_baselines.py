@@ -6,11 +6,12 @@ import yaml
 
 from sim import lab
 from sim.experiments.hindcast.baselines import Sample, fit_baselines
-from sim.experiments.hindcast.questions import FURTHER, questions_of, read_occasions, record_of, world_with
+from sim.experiments.hindcast.questions import FURTHER, questions_of, record_of, world_with
 from sim.experiments.hindcast.scores import Baseline, score_question
 from sim.experiments.hindcast.tables import as_values, blocks
 from sim.experiments.hindcast.training import training_origins
 from sim.scenario.build import build
+from sim.scenario.record.recorded_decisions import read_occasions
 
 YEARS = range(2001, 2009)
 STATE = {"capital": {"name": "Town", "latitude": 0, "longitude": 0}, "population": 9e6, "gdp": 9e9, "active_military": 40000}

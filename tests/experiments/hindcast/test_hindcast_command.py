@@ -6,9 +6,9 @@ import re
 import pytest
 
 from sim.cli.app import run_command_line
-from sim.experiments.hindcast.questions import read_occasions
 from sim.experiments.pages.hindcast import BEGIN, END
 from sim.scenario.record.late_start import history_with
+from sim.scenario.record.recorded_decisions import read_occasions
 
 pytestmark = pytest.mark.extended
 

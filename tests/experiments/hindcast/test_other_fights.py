@@ -7,10 +7,11 @@ import pytest
 
 from sim.experiments.hindcast.conditional_forecasts import forecast_origins, forecasts
 from sim.experiments.hindcast.conflict_outcomes import Fight, fights_of
-from sim.experiments.hindcast.questions import questions_of, read_occasions, record_of
+from sim.experiments.hindcast.questions import questions_of, record_of
 from sim.scenario.build import build
 from sim.scenario.load import load
 from sim.scenario.reader.discovery import scenario_folder
+from sim.scenario.record.recorded_decisions import read_occasions
 
 WORLD = scenario_folder() / "real-timeline" / "record" / "other-fights"
 RUNS = range(1, 21)

@@ -209,7 +209,7 @@ def test_the_example_in_the_manual_is_valid(tmp_path):
 @pytest.mark.parametrize(("kind", "row"), [("record", "Row"), ("alliances", "AllianceRow")])
 def test_the_schemas_are_printed(capsys, kind, row):
     with warnings.catch_warnings(action="error"):
-        assert main(["schema", "--of", kind]) == 0
+        assert main(["show", "schema", "--of", kind]) == 0
     text = capsys.readouterr().out
     assert {"id", "date"} <= set(json.loads(text)["$defs"][row]["required"]) and all(label in text for label in ANSWER_OF)
 

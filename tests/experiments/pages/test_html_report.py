@@ -135,14 +135,9 @@ def test_results_of_before_are_still_read(folder, tmp_path):
 @pytest.mark.parametrize(
     ("title", "name"),
     [
-        ("Membership by year", "who-is-still-in"),
-        ("Appeals and their outcomes", "appeals-and-what-they-brought"),
-        ("Run statistics", "a-run-on-average"),
-        ("Failed runs", "faults"),
-        ("What influences the outcomes of nato", "what-moves-the-outcomes-of-nato"),
-        ("Does the difference between the scenarios hold?", "does-the-difference-between-the-worlds-hold"),
-        ("Deployments", "deployments"),
+        ("What influences the outcomes of nato", "what-influences-the-outcomes-of-nato"),
+        ("Does the difference between the scenarios hold?", "does-the-difference-between-the-scenarios-hold"),
     ],
 )
-def test_exported_tables_keep_their_released_file_names(title, name):
+def test_exported_tables_are_named_after_their_titles(title, name):
     assert file_name(Block(title, "", (), [])) == name

@@ -40,21 +40,21 @@ def governed(level: str, seed: int = 3) -> Game:
 
 def test_the_judgement_alone_gives_no_orders():
     game = governed("judgement")
-    assert game.course.entries == []
+    assert game.branch.entries == []
 
 
 @pytest.mark.parametrize("level", [OBJECTIVES, LOOK_AHEAD])
 def test_a_computer_acts_by_orders_through_the_one_door(level):
     game = governed(level)
-    assert game.course.entries
-    assert {entry["by"] for entry in game.course.entries} == {"policy"}
-    assert {entry["state"] for entry in game.course.entries} == {"CEL"}
+    assert game.branch.entries
+    assert {entry["by"] for entry in game.branch.entries} == {"policy"}
+    assert {entry["state"] for entry in game.branch.entries} == {"CEL"}
 
 
 def test_a_game_with_computers_plays_back_without_thinking_again(tmp_path):
     game = governed(OBJECTIVES)
     loaded = saves.load(saves.save(game, tmp_path / "one.article4"))
-    assert loaded.digest() == game.digest() and loaded.course.entries == game.course.entries
+    assert loaded.digest() == game.digest() and loaded.branch.entries == game.branch.entries
     game.rewind(date(2001, 1, 1))
     game.pass_time(END)
     assert game.digest() == loaded.digest()

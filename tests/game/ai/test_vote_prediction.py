@@ -21,7 +21,7 @@ def votes_by_order(game, serial, state):
     """A few rehearsals may all find a clear gain where the state itself finds none, and then leaves the vote to its ministers."""
     copy = copy_of(game)
     copy.advance(answers=False)
-    return any((one["kind"], one["state"], one["subject"]) == ("vote", state, serial) for one in copy.course.entries)
+    return any((one["kind"], one["state"], one["subject"]) == ("vote", state, serial) for one in copy.branch.entries)
 
 
 @pytest.fixture(scope="module")
@@ -60,10 +60,10 @@ def test_asking_changes_nothing_and_is_answered_alike():
     game = game_by_computer("tutorial", SEED, LOOK_AHEAD)
     while not game.motions():
         game.advance(answers=False)
-    serial, before, given = game.motions()[0], game.digest(), len(game.course.entries)
+    serial, before, given = game.motions()[0], game.digest(), len(game.branch.entries)
     aims = aims_on(Rehearsal(game), game.levels, serial)
     assert (aims == aims_on(Rehearsal(game), game.levels, serial)).all() and (aims == game.aims(serial)).all()
-    assert game.digest() == before and len(game.course.entries) == given
+    assert game.digest() == before and len(game.branch.entries) == given
     shares = aims * REHEARSALS
     assert shares == pytest.approx(shares.round()) and (aims.sum(axis=1) <= 1.0 + 1e-9).all()
     assert not aims[:, [kinds.NO_CHOICE, kinds.ABSENT, kinds.BARRED]].any()

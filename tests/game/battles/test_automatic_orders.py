@@ -76,7 +76,7 @@ def test_a_war_with_dropped_plans_and_a_signature_is_the_same_when_it_is_loaded(
             cabinet.put(name)
             assert cabinet.take(name, next(offer.name for offer in cabinet.hand[-1].offers if not offer.refusal)) is None
         game.pass_time(game.day + 1, answers=False)
-    orders = [entry.get("option", entry.get("answer")) for entry in game.course.entries]
+    orders = [entry.get("option", entry.get("answer")) for entry in game.branch.entries]
     assert "stand" in orders and "seven" in orders  # districts, by a timetable
     saves.save(game, tmp_path / "war.article4")
     again = saves.load(tmp_path / "war.article4")

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 from brief import python
+from led_fights import led_by
 
-from sim.game.battles.battle import Battle, fight, is_left, led_by, next_turn
+from sim.game.battles.battle import Battle, fight, is_left, next_turn
 from sim.game.core.standing_orders import HANDED_OVER, given
 from sim.game.session import Game
 from sim.game.storage import saves

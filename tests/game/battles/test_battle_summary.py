@@ -3,8 +3,9 @@
 from datetime import date
 
 import pytest
+from led_fights import led_by
 
-from sim.game.battles.battle import Battle, fight, led_by
+from sim.game.battles.battle import Battle, fight
 from sim.game.battles.battle_summary import (
     ENDS_OF_WILL,
     aftermath,

@@ -76,7 +76,7 @@ def test_a_played_game_is_lived_again_from_its_save(tmp_path):
     game.rewind(turn.day)
     assert game.cabinet.ledger.turns == [] or game.cabinet.ledger.turns[-1].day < turn.day
     game.cabinet.deal()
-    assert game.course.number == 1, "another answer on a day that was lived is another branch"
+    assert game.branch.number == 1, "another answer on a day that was lived is another branch"
 
 
 def test_a_bookmark_that_does_not_exist_is_named():

@@ -20,7 +20,7 @@ CALL = {
 
 
 def appeals(game: Game, state: str) -> int:
-    return sum(row["kind"] == kinds.E_APPEAL and row["who"] == game.names.state(state) for row in game.course.events)
+    return sum(row["kind"] == kinds.E_APPEAL and row["who"] == game.names.state(state) for row in game.branch.events)
 
 
 def test_me_and_whom_are_those_of_the_seat_that_answers():
@@ -61,7 +61,7 @@ def test_an_initiative_costs_what_the_engine_charges_and_the_card_shows():
     offer = cabinet.hand[0].offers[0]
     assert offer.treasury == pytest.approx(1.0) and offer.effects == ("spend on readiness",)
     assert cabinet.take("test", "it") is None
-    (order,) = (entry for entry in game.course.entries if entry["kind"] == "budget")
+    (order,) = (entry for entry in game.branch.entries if entry["kind"] == "budget")
     assert order["value"] == pytest.approx(cabinet.month_money)
 
 
@@ -123,7 +123,7 @@ def test_the_result_of_an_appeal_is_what_the_council_decided():
     cabinet = in_hand(game.cabinet, CALL)
     assert cabinet.take("test", "it") is None
     game.pass_time(game.day + 15, answers=False)
-    answered = next(row for row in game.course.events if row["kind"] == kinds.E_ANSWERED and row["who"] == cabinet.state_index)
+    answered = next(row for row in game.branch.events if row["kind"] == kinds.E_ANSWERED and row["who"] == cabinet.state_index)
     told = next(one for one in cabinet.ledger.told if one.card == "test")
     assert told.part == ("works" if answered["detail"] == kinds.PEACEKEEPERS else "fails") and told.day > answered["day"]
 
@@ -178,4 +178,4 @@ def test_a_choice_of_the_scenario_is_a_card():
     card = cabinet.hand[-1]
     assert card.say(card.entry.title) and any(offer.effects for offer in card.offers)
     table.play(question.moves[-1])
-    assert [entry["kind"] for entry in table.game.course.entries][-3:] == ["choose", "card", "card"]
+    assert [entry["kind"] for entry in table.game.branch.entries][-3:] == ["choose", "card", "card"]

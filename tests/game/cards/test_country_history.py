@@ -84,7 +84,7 @@ def test_nobody_answers_the_same_words_twice_in_an_hour():
     table.play_out(autopilot)
     game = table.game
     heard, became = set(), {}
-    for one in (entry for entry in game.course.entries if entry["kind"] == KIND and entry["card"]):
+    for one in (entry for entry in game.branch.entries if entry["kind"] == KIND and entry["card"]):
         words = one["card"], one["answer"]
         if one["part"] == "dealt" and one["card"] in game.cabinet.own and not one["card"].startswith(ASKED):
             assert words not in heard or became[one["card"]] == LEFT, "only what was left comes back"

@@ -1,8 +1,9 @@
 """What is told as certain before the night is so in the morning: a forecast knows what it does not know."""
 
 import pytest
+from led_fights import led_by
 
-from sim.game.battles.battle import Battle, fight, led_by, next_turn
+from sim.game.battles.battle import Battle, fight, next_turn
 from sim.game.session import Game
 from sim.rules.orders.troop_orders import theatre_of
 

@@ -3,8 +3,9 @@
 from datetime import date
 
 import pytest
+from led_fights import led_by
 
-from sim.game.battles.battle import Battle, led_by
+from sim.game.battles.battle import Battle
 from sim.game.session import Game
 from sim.rules.vocab import theatre as words
 

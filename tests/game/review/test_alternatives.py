@@ -53,13 +53,13 @@ def test_a_difference_is_traced_to_the_decision_that_made_it(walkout):
     assert (ARMENIA, True, True) in compared.differences()
     assert compared.cause(ARMENIA).entry["option"] == "give_notice"
     assert compared.cause((facts.SEAT, "CSTO", "RUS")) is None
-    assert walkout.digest() == digest and len(walkout.courses) == 1
+    assert walkout.digest() == digest and len(walkout.branches) == 1
 
 
 def test_playing_on_starts_just_before_the_decision(walkout):
     game = copy_of(walkout)
     play_on_from(game, Alternatives(game).cause(ARMENIA))
-    assert game.today == date(2022, 4, 10) and game.course.number == 1
+    assert game.today == date(2022, 4, 10) and game.branch.number == 1
     assert game.give(Order("ARM", "membership", "give_notice", organisation="CSTO")) is None
 
 

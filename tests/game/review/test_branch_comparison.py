@@ -32,11 +32,10 @@ def game() -> Game:
 
 
 def events_of(game: Game, number: int) -> list:
-    return branch_comparison.branch_events(branch_comparison.simulated_branch(game, number), game.names)
+    return branch_comparison.branch_events(game.branches[number], game.names)
 
 
 def test_two_branches_side_by_side(game):
-    assert branch_comparison.divergence_day(*game.branches) == date(2001, 5, 1).toordinal()
     found = changes(events_of(game, 1), events_of(game, 0))
     assert any(change.is_yours and change.event.kind in ("notice of withdrawal", "left") for change in found)
 
@@ -47,16 +46,11 @@ def test_a_branch_does_not_differ_from_itself(game):
 
 def test_branches_of_a_loaded_game_are_compared_alike_and_the_game_stays_where_it_is(game, tmp_path):
     loaded = saves.load(saves.save(game, tmp_path / "one.article4"))
-    before = (loaded.digest(), loaded.course.number)
+    before = (loaded.digest(), loaded.branch.number)
     assert [events_of(loaded, number) for number in (1, 0)] == [events_of(game, number) for number in (1, 0)]
-    assert (loaded.digest(), loaded.course.number) == before
-    days = [[sample.day for sample in branch_comparison.simulated_branch(one, 0).samples] for one in (loaded, game)]
+    assert (loaded.digest(), loaded.branch.number) == before
+    days = [[sample.day for sample in one.branches[0].samples] for one in (loaded, game)]
     assert days[0] == days[1] != []
-
-
-def test_an_unknown_branch_is_refused(game):
-    with pytest.raises(ValueError, match="there is no branch 9"):
-        branch_comparison.simulated_branch(game, 9)
 
 
 STATES = ("ARD", "BOR", "CEL", "DUN", "EST", "FEN")
@@ -90,9 +84,9 @@ def do(game: Game, what: str, how) -> None:
             option = decision.options[how % len(decision.options)]
             game.give(Order(decision.state, decision.kind, option, decision.subject, 0.0, None, decision.organisation))
     elif what == "back":
-        game.rewind(max(game.first_day, game.course.tip.day - how))
+        game.rewind(max(game.first_day, game.branch.tip.day - how))
     else:
-        game.switch(how % len(game.courses))
+        game.switch(how % len(game.branches))
 
 
 @settings(max_examples=25, deadline=None, suppress_health_check=[HealthCheck.too_slow, HealthCheck.function_scoped_fixture])
@@ -102,7 +96,7 @@ def test_whatever_a_player_does_it_plays_back_to_the_same_bytes(tmp_path_factory
     for what, how in doings:
         do(game, what, how)
     loaded = saves.load(saves.save(game, tmp_path_factory.mktemp("any") / "any.article4"))
-    for number in range(len(game.courses)):
+    for number in range(len(game.branches)):
         game.switch(number)
         loaded.switch(number)
         assert loaded.digest() == game.digest()

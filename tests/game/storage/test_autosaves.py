@@ -38,9 +38,9 @@ def live(game: Game, folder: Path, months: int, lived: list[tuple[int, str]]) ->
 def reached(path: Path, day: int) -> set[str]:
     """The mornings of a day to which one can go back from a save, on any of its branches."""
     game, found = saves.load(path), set()
-    for course in range(len(game.courses)):
+    for course in range(len(game.branches)):
         game.switch(course)
-        if game.first_day <= day <= game.course.tip.day:
+        if game.first_day <= day <= game.branch.tip.day:
             game.rewind(day)
             found.add(game.digest())
     return found

@@ -81,7 +81,7 @@ def test_an_old_generic_card_whose_id_was_reused_is_shown_but_not_dealt_again(tm
 
 
 def test_an_order_log_with_the_old_card_acts_is_read(game):
-    entries = [entry for entry in game.course.entries if entry["kind"] == "card"]
+    entries = [entry for entry in game.branch.entries if entry["kind"] == "card"]
     assert any(entry["trust"] for entry in entries) and not any(key in entry for entry in entries for key in CHANGES)
     log = Orders.from_json(Orders("", entries).to_json())
     assert log.entries == entries

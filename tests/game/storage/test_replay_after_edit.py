@@ -22,6 +22,6 @@ def test_an_unchanged_world_gives_the_same_game_and_a_changed_one_what_still_fit
     game.advance(game.first_day + 100, answers=False)
     again = replay_in_current_scenario(game)
     assert (again.game.digest(), again.lost, again.wanted) == (game.digest(), 0, game.today)
-    game.course.entries[0] = {**game.course.entries[0], "state": "GONE"}
+    game.branch.entries[0] = {**game.branch.entries[0], "state": "GONE"}
     again = replay_in_current_scenario(game)
     assert (again.game.today, again.lost) == (game.today, 1)

@@ -89,7 +89,7 @@ def test_every_day_of_every_branch_is_as_it_was(card_game, tmp_path, other_rules
 
 
 def test_a_ledger_is_stored_as_its_changes(card_game):
-    ledgers = [frame.ledgers[0] for frame in card_game.course.keyframes]
+    ledgers = [frame.ledgers[0] for frame in card_game.branch.keyframes]
     decoded = Ledger()
     for before, ledger in zip([None, *ledgers], ledgers, strict=False):
         changes = encode_ledger(ledger, before)

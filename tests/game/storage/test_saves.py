@@ -48,11 +48,11 @@ def game() -> Game:
 
 def test_a_loaded_game_is_the_game_that_was_saved(game, tmp_path):
     loaded = saves.load(saves.save(game, tmp_path / "one.article4", "my game"))
-    assert (loaded.digest(), loaded.today, loaded.course.number) == (game.digest(), game.today, game.course.number)
+    assert (loaded.digest(), loaded.today, loaded.branch.number) == (game.digest(), game.today, game.branch.number)
     assert [event.text for event in loaded.events] == [event.text for event in game.events]
     assert [ruling.headline for ruling in loaded.rulings] == [ruling.headline for ruling in game.rulings]
     assert loaded.history.state("stability", 2).tolist() == game.history.state("stability", 2).tolist()
-    assert [course.name for course in loaded.courses] == [course.name for course in game.courses]
+    assert [course.name for course in loaded.branches] == [course.name for course in game.branches]
 
 
 def test_every_branch_of_a_loaded_game_leads_where_it_led(tmp_path):
@@ -85,7 +85,7 @@ def test_a_game_saved_in_its_past_is_loaded_there(tmp_path):
 
 def test_replay_gives_the_same_digest(game, tmp_path):
     again = saves.replay(saves.save(game, tmp_path / "one.article4"))
-    assert again.digest == game.digest() and again.orders == len(game.course.entries)
+    assert again.digest == game.digest() and again.orders == len(game.branch.entries)
 
 
 @pytest.fixture(scope="module")

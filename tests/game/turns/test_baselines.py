@@ -38,11 +38,11 @@ def test_a_seat_that_is_suspended_while_a_motion_is_open_is_not_asked_to_vote_on
 def test_looking_ahead_leaves_the_game_alone_and_pairs_its_futures():
     table, search = january(), Search(rollouts=6, copies=2, years=0.5)
     move = table.question.moves[1]
-    digest, orders = table.game.digest(), len(table.game.course.entries)
+    digest, orders = table.game.digest(), len(table.game.branch.entries)
     scores = search.scores(table, move, 0)
     assert scores.shape == (6,) and np.array_equal(scores, search.scores(table, move, 0))
     assert search(table) in (*table.question.moves, *table.question.initiatives)
-    assert (table.game.digest(), len(table.game.course.entries)) == (digest, orders)
+    assert (table.game.digest(), len(table.game.branch.entries)) == (digest, orders)
 
 
 @pytest.mark.parametrize("sign", [1.0, -1.0])

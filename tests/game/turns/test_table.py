@@ -59,11 +59,11 @@ def test_every_question_has_text_data_and_distinct_moves():
 def test_an_illegal_move_changes_nothing_and_names_the_legal_ones():
     table = january()
     question = table.question
-    before = table.game.digest(), len(table.game.course.entries)
+    before = table.game.digest(), len(table.game.branch.entries)
     with pytest.raises(IllegalMove, match=r"'resign' cannot be played.*Legal moves: pass, ") as raised:
         table.play("resign")
     assert raised.value.legal == tuple(move.id for move in question.moves)
-    assert table.question is question and (table.game.digest(), len(table.game.course.entries)) == before
+    assert table.question is question and (table.game.digest(), len(table.game.branch.entries)) == before
     table.play_out(lambda _: "pass")
     with pytest.raises(IllegalMove, match="the game is over"):
         table.play("pass")
@@ -92,11 +92,11 @@ def test_a_saved_game_goes_on_as_the_one_that_was_not_saved(tmp_path):
 
 def test_a_clone_plays_the_same_game_and_leaves_the_original_alone():
     table = play_some(january(), 9, at_random(4))
-    text, digest, orders = table.question.text, table.game.digest(), len(table.game.course.entries)
+    text, digest, orders = table.question.text, table.game.digest(), len(table.game.branch.entries)
     clone = table.clone()
     assert clone.question.text == text
     clone.play_out(at_random(5))
-    assert (table.game.digest(), len(table.game.course.entries)) == (digest, orders)
+    assert (table.game.digest(), len(table.game.branch.entries)) == (digest, orders)
     assert table.play_out(at_random(5)).game.digest() == clone.game.digest()
 
 
@@ -124,7 +124,7 @@ def test_a_blind_clone_has_the_same_moves_but_neither_the_script_nor_the_dice():
 )
 def test_any_state_is_played_with_cards_and_saved(world, seat, bookmark, tmp_path):
     table = Table.start(world, seat, bookmark, ask=NO_FIGHTS).play_out(at_random(6))
-    assert table.game.is_over and any(entry.get("part") == "taken" for entry in table.game.course.entries)
+    assert table.game.is_over and any(entry.get("part") == "taken" for entry in table.game.branch.entries)
     assert 0.0 <= table.score(seat) <= 100.0
     saves.save(table.game, tmp_path / "one.article4")
     loaded = saves.load(tmp_path / "one.article4")
@@ -174,7 +174,7 @@ def test_an_initiative_leaves_the_question_open():
     table = january("RUS")
     turn = table.question.turn
     table.play(next(move.id for move in table.question.initiatives if move.category == "clause"))
-    assert table.question.turn == turn and table.game.course.entries[-1]["option"] == "table_amendment"
+    assert table.question.turn == turn and table.game.branch.entries[-1]["option"] == "table_amendment"
 
 
 def test_a_contingent_is_arranged_before_it_is_sent():
@@ -185,7 +185,7 @@ def test_a_contingent_is_arranged_before_it_is_sent():
     arrangement = next(move for move in question.moves if move not in question.answers)
     table.play(arrangement)
     assert arrangement.category == "contingent" and table.question.turn == question.turn
-    assert table.game.course.entries[-1]["option"] == arrangement.order.option
+    assert table.game.branch.entries[-1]["option"] == arrangement.order.option
 
 
 def test_a_vote_on_help_that_could_pass_is_put_and_a_hopeless_one_is_not():

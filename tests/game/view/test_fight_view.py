@@ -5,8 +5,9 @@ import random
 import numpy as np
 import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote, request_of
+from led_fights import led_by
 
-from sim.game.battles.battle import TASKS, Battle, fights_of, led_by
+from sim.game.battles.battle import TASKS, Battle, fights_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game

@@ -50,7 +50,7 @@ def beneath(stage) -> tuple:
     screen, view, ui = stage.app.top, stage.app.top.view, stage.ui
     ground = screen.ground
     return (
-        view.game.day, len(view.game.course.entries), view.panel, view.shown, view.stops_monthly, view.hidden, view.handing,
+        view.game.day, len(view.game.branch.entries), view.panel, view.shown, view.stops_monthly, view.hidden, view.handing,
         ground.map.camera, ground.mode, screen.log.searching,
         ui.memory.get("matters.list.scroll"), ui.memory.get("log.list.scroll"),
     )  # fmt: skip

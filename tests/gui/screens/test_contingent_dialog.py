@@ -39,5 +39,5 @@ def test_a_caveat_and_an_offer_of_lift_are_orders_and_the_answer_closes_the_dial
     stage.click("sure.amount")
     assert stage.has("Further deaths expected")
     stage.click("sure.do")
-    assert view.dialog is None and 0 < view.game.course.entries[-1]["value"] < now["RUS"].troops
+    assert view.dialog is None and 0 < view.game.branch.entries[-1]["value"] < now["RUS"].troops
     assert not [one for one in view.game.waiting("RUS") if one.kind == "contribute"]

@@ -57,7 +57,7 @@ def test_a_reform_is_tabled_from_the_diplomacy_panel_with_its_likely_support(tog
     assert "Chance of passing: " in stage.note(first).text
     stage.click(first)
     stage.click("sure.do")
-    entry = view.game.course.entries[-1]
+    entry = view.game.branch.entries[-1]
     assert entry["option"] == "table_amendment" and first.startswith(f"actions.amend.table_amendment.CSTO.{entry['subject']}.")
     assert order_words(view, entry).startswith("Amendment: ")
 

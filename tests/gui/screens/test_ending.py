@@ -53,7 +53,7 @@ def test_a_difference_leads_back_to_its_decision(stage):
     stage.step([pygame.event.Event(pygame.MOUSEMOTION, pos=(0, 0), rel=(0, 0), buttons=(0, 0, 0))], count=40)  # no tooltip
     assert_readable(stage)
     stage.click("ending.rewind")
-    assert isinstance(stage.app.top, GameScreen) and (game.today, game.course.number) == (NOTICE, 1)
+    assert isinstance(stage.app.top, GameScreen) and (game.today, game.branch.number) == (NOTICE, 1)
     game.switch(0)
     assert game.digest() == digest
 

@@ -6,14 +6,13 @@ import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, request_of
 from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_kind, to_the_question  # noqa: F401
 from gui.stage import Stage
+from led_fights import led_by
 
-from sim.game.battles.battle import led_by
 from sim.game.core.standing_orders import given, own_commands
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.turns.questions import PASS, PLAN, Turn
 from sim.game.turns.table import Table
-from sim.gui.screens.battle.screen import PANEL, Operations, can_lead
 from sim.gui.screens.scene.war.marks import TOWN, UNIT
 from sim.gui.screenshot import with_question
 from sim.rules.orders.troop_orders import packed, theatre_of
@@ -109,18 +108,6 @@ def test_an_ally_is_asked_only_once_its_troops_have_arrived():
         table.schedule.pass_time(game.day + 1)
         waited += 1
     assert 0 < waited < 30 and table.question.turn == turn and table.question.briefs[0].ask == "Do your troops stay?"
-
-
-def test_the_released_names_lead_to_the_fight():
-    stage, screen = seated(almaty())
-    to_the_question(stage, screen)
-    stage.key("m")
-    view, (crisis,) = screen.view, led_by(screen.game, "KAZ")
-    view.open(PANEL, crisis)
-    Operations(view, stage.app.top.ground).tend()
-    stage.step(count=2)
-    assert can_lead(view, crisis) and next(prompts(stage, screen)).question.turn == ("KAZ", PLAN, crisis)
-    stage.app.close()
 
 
 def test_two_people_lead_their_sides_of_the_same_turn():

@@ -144,7 +144,7 @@ def test_an_amount_is_chosen_and_paid(stage):
     view.dialog = ("sure", action)
     stage.step(count=2)
     stage.click("sure.do")
-    assert view.game.course.entries[-1]["kind"] == "budget" and view.dialog is None
+    assert view.game.branch.entries[-1]["kind"] == "budget" and view.dialog is None
 
 
 def test_an_amendment_is_tabled(stage):
@@ -160,7 +160,7 @@ def test_an_amendment_is_tabled(stage):
     stage.click("amend.slider")
     assert stage.note("amend.do").state == ""
     stage.click("amend.do")
-    assert view.game.course.entries[-1]["option"] == "table_amendment"
+    assert view.game.branch.entries[-1]["option"] == "table_amendment"
     assert view.motion(view.asked.subject).words.startswith("amendment: withdrawal requires ")
 
 
@@ -221,7 +221,7 @@ def test_rewind_and_a_new_branch(stage):
     budget = next(one for one in view.seen.council.actions() if one.order.kind == "budget")
     assert view.give(budget.order)
     stage.step(count=2)
-    assert len(view.game.courses) == 2
+    assert len(view.game.branches) == 2
     stage.click("tree.branch.0")
     assert view.game.today == later
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from rules.compiler.current import current_program
 
-from sim.cli.app import LISTED
+from sim.cli.app import COMMANDS
 from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
 from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.inspectors.registry import PANELS
@@ -29,7 +29,7 @@ raise ImportError("Numba must not be needed")
 """
 """Takes Numba's place, also in child processes. The file shows an import whose error a thread or a screen has caught."""
 EVERYTHING = {
-    "commands": {command.name for command in LISTED},
+    "commands": {command.name for command in COMMANDS},
     "questions": set(KINDS),
     "moves": {*ALLIANCE, PASS, CARD, DECISION, FIGHT},
     "orders": {DECISION_KINDS[kind] for kind in OPTIONS},

@@ -9,7 +9,7 @@ import pytest
 
 from sim.authoring.checks.check import report
 from sim.cli.commands import reference as reference_command
-from sim.cli.commands import resolve as resolve_command
+from sim.cli.commands import scenario as resolve_command
 from sim.experiments.batch.scenario_copy import flat_scenario
 from sim.game.core.setup import GameStart, Setup
 from sim.scenario.build import build

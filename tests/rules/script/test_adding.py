@@ -73,7 +73,7 @@ import json, sys
 from datetime import date
 from script_world import Play
 from sim.rules.engine.run import Run
-from sim.authoring.reference import reference
+from docs.generator.scenario_reference import format_reference as reference
 from sim.narration.effects import effects_in_words
 from sim.narration.script import BRINGS
 from sim.narration.sentences import line
@@ -118,6 +118,7 @@ def test_the_table_names_the_files_that_change(row):
 
 @pytest.mark.extended
 def test_what_is_added_works_everywhere(tmp_path):
+    shutil.copytree(ROOT / "docs", tmp_path / "docs")
     shutil.copytree(ROOT / "sim", tmp_path / "sim", ignore=shutil.ignore_patterns("*.program"))
     for folder in ("scenarios", "assets"):
         (tmp_path / folder).symlink_to(ROOT / folder)

@@ -5,7 +5,7 @@ from rules.script.script_world import BASE, FIRST, Play
 
 from sim.authoring.checks.check import report
 from sim.authoring.checks.why_not import trace_event
-from sim.cli.commands.why_not import conclusion
+from sim.cli.event_conditions import conclusion
 from sim.rules.vocab import kinds
 
 GROUP = "actors: {BAND: {name: The Band, men: 500, sponsor: FEN%s}}\n"

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from sim.gui.i18n import translate
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.lists import scroll
@@ -101,6 +100,3 @@ def empty_panel(ui: Ui, view: View, box: Box, icon: str, title: str, why: str) -
     """Draw a panel that only explains why there is nothing to show."""
     y = head(ui, view, box, icon, title)
     ui.paragraph(Box(box.x + 16, y + 10, box.w - 32, 200), why, 14, ui.colours.second)
-
-
-__all__ = ["Flow", "body", "head", "headline", "empty_panel", "translate"]

@@ -34,10 +34,8 @@ if TYPE_CHECKING:
 class GameScreen:
     """The map of a game, with the scene's header and timeline, and a panel or else the event log."""
 
-    def __init__(
-        self, app: "App", game: Game, tutorial: object = None, *, is_over_scene: bool = False, view: View | None = None
-    ) -> None:
-        """Show a game. `tutorial` is ignored.
+    def __init__(self, app: "App", game: Game, *, is_over_scene: bool = False, view: View | None = None) -> None:
+        """Show a game.
 
         Args:
             is_over_scene: It was opened from the council scene, and leads back there.

@@ -1,6 +1,5 @@
 """The settings dialog for display, sound and keys. Changes are applied and saved at once."""
 
-from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from sim.gui.i18n import language_name, translate, translate_term
@@ -218,6 +217,3 @@ def listen(ui: Ui, app: "App", name: str) -> None:
         of_other_releases = {action: bound for action, bound in app.settings.keys.items() if action not in BY_NAME}
         app.settings.keys = of_other_releases | changed.changed()
         app.apply()
-
-
-__all__ = ["Callable", "draw_settings", "settings_dialog"]

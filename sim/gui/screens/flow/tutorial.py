@@ -13,13 +13,3 @@ SEED = 7
 def begin() -> Game:
     """Start the tutorial game."""
     return Game.of(Setup(TUTORIAL, SEED, {STATE: PERSON}, bookmark=tutorial_start().bookmark))
-
-
-class Tutorial:
-    """The guide of earlier releases. `GameScreen` still accepts one, and draws no advice."""
-
-    def __init__(self) -> None:
-        self.left = True
-
-
-__all__ = ["STATE", "Tutorial", "begin"]

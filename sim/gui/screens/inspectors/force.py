@@ -124,6 +124,3 @@ def arrangement_words(view: View, row) -> str:
     if int(row["lifter"]) >= 0 and int(row["route"]) == AIR:
         parts.append(translate("Lift: {state}.", state=view.state_name(view.code(int(row["lifter"])))))
     return " · ".join(parts)
-
-
-__all__ = ["Box", "force_panel"]

@@ -1,4 +1,4 @@
-"""The functions with which a card's conditions read the history of a game, and the deprecated key `past` in their terms."""
+"""The functions with which a card's conditions read the history of a game, and the old key `past` in their terms."""
 
 import re
 from collections.abc import Iterator, Mapping

@@ -39,12 +39,12 @@ class PastEntry(Strict):
 
 
 FormerGuard = Annotated[
-    PastEntry | None, Field(description="a second guard of formats 2 and 3; write `if`", json_schema_extra={"deprecated": True})
+    PastEntry | None, Field(description="a second guard of formats 2 and 3; write `if`", json_schema_extra={"old": True})
 ]
 
 
 class Guarded:
-    """A card, an answer or a wording, whose `if` and deprecated `past` are one condition."""
+    """A card, an answer or a wording, whose `if` and old `past` are one condition."""
 
     def list_conditions(self: Any) -> list[tuple[KeyPath, str]]:
         """Return the conditions that make up the guard, each with the path at which it is written."""

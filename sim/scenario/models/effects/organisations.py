@@ -139,9 +139,9 @@ class Propose(EffectBody):
     organisation: Identifier
     by: Identifier = Field(description="the member that proposes it")
     matter: Literal["statement", "aid", "use_of_force"] = Field(
-        "statement", description="write `measure`, from which the matter follows", json_schema_extra={"deprecated": True}
+        "statement", description="write `measure`, from which the matter follows", json_schema_extra={"old": True}
     )
-    instrument: Rung | None = Field(None, description="write `measure`, without `matter`", json_schema_extra={"deprecated": True})
+    instrument: Rung | None = Field(None, description="write `measure`, without `matter`", json_schema_extra={"old": True})
     measure: Measure | None = Field(
         None,
         description="what is proposed, by default a statement; help responds to a `crisis`, other measures target `about`",

@@ -1,0 +1,73 @@
+"""Code the declared disputes: their rate of armed clashes relative to the base rate, and their tension."""
+
+from typing import Any, NamedTuple
+
+from assets.recipe.coding.coded import Coded
+from assets.recipe.coding.dates import years_of
+from assets.recipe.coding.dispute_matching import Dispute, Pair
+from assets.recipe.coding.pairs import open_disputes
+from assets.recipe.coding.record import CodingSources
+
+
+class Declared(NamedTuple):
+    """A dispute as the scenario declares it."""
+
+    dispute: Dispute
+    severity: float
+    tension: float
+    source: str
+
+
+def declared(record: CodingSources) -> list[Declared]:
+    """Return every listed dispute over territory or passage."""
+    return [_declared(record, dispute) for dispute in record.disputes if dispute.kind != "policy"]
+
+
+def _declared(record: CodingSources, dispute: Dispute) -> Declared:
+    """Return a dispute with its severity and tension."""
+    onsets = record.dyad(dispute.between)["mid_1992_2014"].get("use_of_force_onsets", 0)
+    source = f"states.yaml disputes; dyads.yaml: {onsets} disputes with force begun 1992 to 2014"
+    if "why" in dispute.listed:
+        source += f"; judgement: {dispute.listed['why']}"
+    return Declared(dispute, severity(record, onsets), tension(record, dispute), source)
+
+
+def severity(record: CodingSources, onsets: int) -> float:
+    """Return the pair's rate of disputes involving force, as a multiple of the base rate.
+
+    This is the posterior mean of a Poisson rate, under a gamma prior with shape 1 and the base rate as its mean, divided by the
+    base rate: (1 + onsets) / (1 + base rate * years). A pair with no clashes gets about 0.5.
+    """
+    rule = record.rule["disputes"]
+    common: Any = record.hazards
+    for step in rule["base_rate"]:
+        common = common[step]
+    return round((1.0 + onsets) / (1.0 + common["rate"] * rule["years"]), 2)
+
+
+def tension(record: CodingSources, dispute: Dispute) -> float:
+    """Return a dispute's initial tension, which is raised by fighting in 1992 and by an ongoing rivalry."""
+    rule = record.rule["disputes"]
+    total = rule["tension"]
+    if fought_in_1992(record, dispute.between):
+        total += rule["tension_fighting"]
+    start = max(dispute.since, record.beginning).year
+    rivalries = record.dyad(dispute.between).get("rivalry", [])
+    if any(start in years_of([rivalry["years"]]) for rivalry in rivalries):
+        total += rule["tension_rivalry"]
+    return round(total, 2)
+
+
+def fought_in_1992(record: CodingSources, pair: Pair) -> bool:
+    """True when the rule lists the pair among those that fought in 1992."""
+    return any(set(listed) == set(pair) for listed in record.rule["grievance"]["fighting_in_1992"])
+
+
+def grievance(record: CodingSources, pair: Pair) -> Coded | None:
+    """Return the grievance between two states on the first day, or None."""
+    rule = record.rule["grievance"]
+    held = [dispute for dispute in open_disputes(record, pair, record.beginning) if dispute.kind != "policy"]
+    if not held:
+        return None
+    kind = "fighting" if fought_in_1992(record, pair) else held[0].kind
+    return Coded(rule[kind], rule[kind], rule[kind], f"{kind}: {held[0].over}")

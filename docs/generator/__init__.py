@@ -1,0 +1,1 @@
+"""The generator of the scenario reference, for `docs/generate.py`."""
