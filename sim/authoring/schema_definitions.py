@@ -20,7 +20,7 @@ from sim.scenario.models.effects.operands import COMPUTED
 from sim.scenario.models.rungs import shorten
 from sim.scenario.models.schema import Scenario
 from sim.scenario.models.triggers import HookName
-from sim.scenario.reader.formats import FORMAT
+from sim.scenario.reader.formats import FIRST_WITH_NEW_KEYS, FORMAT
 from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.validation.check_lands import PAIR_RANGES, STATE_RANGES
 
@@ -139,7 +139,7 @@ def _narrow_keys(definitions: dict[str, Schema]) -> None:
     """State the types that the models leave to a validator or to a later check."""
     scenario, rule = refer("ScenarioName"), refer("VotingRule")
     for name, key, ways in (
-        (ROOT, "format", [{"const": FORMAT}]),
+        (ROOT, "format", [{"type": "integer", "minimum": FIRST_WITH_NEW_KEYS, "maximum": FORMAT, "default": FORMAT}]),
         (ROOT, "extends", [scenario, {"type": "array", "items": scenario}]),
         (ROOT, "parameters", [refer("Parameters")]),
         ("Vote", "rule", [rule]),

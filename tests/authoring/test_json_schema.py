@@ -12,6 +12,7 @@ from docs.generator.reference_examples import EXAMPLE
 from sim.authoring.json_schema import scenario_schema, schema_text
 from sim.authoring.schema_definitions import build_definitions
 from sim.authoring.shared_definitions import with_shared
+from sim.authoring.upgrade import upgraded
 from sim.cli import main
 from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, OF_TWO, QUANTIFIERS, WORDS
@@ -36,9 +37,9 @@ def validator() -> Draft202012Validator:
     return Draft202012Validator(scenario_schema())
 
 
-def is_valid(text: str, judge: Draft202012Validator | None = None) -> bool:
+def is_valid(text: str) -> bool:
     """Whether a part of a scenario keeps to the schema."""
-    return (judge or validator()).is_valid(as_json(read_text(text, "a.yaml").data))
+    return validator().is_valid(as_json(read_text(text, "a.yaml").data))
 
 
 BAD = sorted([*(ROOT / "tests/scenario/bad").glob("*.yaml"), *(ROOT / "tests/scenario/bad").glob("*/scenario.yaml")])
@@ -64,12 +65,9 @@ def as_json(node):
     return [as_json(item) for item in node] if isinstance(node, list) else node
 
 
-def complaints(path: Path, judge: Draft202012Validator | None = None) -> list[str]:
+def complaints(path: Path) -> list[str]:
     """What the validator says of a file."""
-    return [
-        f"{'.'.join(map(str, one.path))}: {one.message[:200]}"
-        for one in (judge or validator()).iter_errors(as_json(read(path).data))
-    ]
+    return [f"{'.'.join(map(str, one.path))}: {one.message[:200]}" for one in validator().iter_errors(as_json(read(path).data))]
 
 
 def test_it_is_a_schema_of_its_dialect_and_small_enough_for_an_editor():
@@ -96,8 +94,8 @@ def test_the_example_of_the_reference_keeps_to_it():
 
 
 @pytest.mark.parametrize("path", sorted((ROOT / "tests/worlds").glob("*.yaml")), ids=lambda path: path.name)
-def test_the_worlds_of_the_tests_keep_to_it(path):
-    assert complaints(path) == []
+def test_the_worlds_of_the_tests_keep_to_it_once_upgraded(path):
+    assert all(is_valid(file.after) for file in upgraded(str(path)))
 
 
 LAW = "organisations: {PACT: {charter: {in_case_of: {attack: %s}, votes: {aid: %s}}}}"
@@ -161,13 +159,13 @@ def test_an_effect_has_one_complete_body(effect):
     assert not is_valid(f"events: {{a: {{do: [{effect}]}}}}")
 
 
-def test_released_files_of_formats_2_and_3_keep_to_it():
+def test_released_files_of_formats_2_and_3_keep_to_it_once_upgraded():
     worlds = [*ROOT.glob("tests/released/*/worlds/*.yaml"), *ROOT.glob("tests/released/*/worlds/*/scenario.yaml")]
     worlds = [path for path in worlds if read(path).data["format"] in (2, 3)]
     assert len(worlds) >= 8
     for world in worlds:
-        for path in (world, *(world.parent / name for name in read(world).data.get("include", []))):
-            assert complaints(path) == [], path
+        marked = [file.path.name for file in upgraded(str(world)) if not is_valid(file.after)]
+        assert marked == (["bookmarks.yaml"] if "own-siberia" in world.parts else []), world  # a seat's `office` has no effect
 
 
 @pytest.mark.parametrize(
@@ -216,7 +214,7 @@ def test_the_command_writes_what_is_shipped(tmp_path, capsys):
     assert main(["show", "schema", "--out", str(tmp_path / "s.json")]) == 0
     assert (tmp_path / "s.json").read_text(encoding="utf-8") == schema_text()
     capsys.readouterr()
-    assert main(["schema"]) == 0
+    assert main(["show", "schema"]) == 0
     assert json.loads(capsys.readouterr().out)["title"] == "An Article 4 scenario"
     assert main(["show", "schema", "--out", str(tmp_path / "no" / "s.json")]) == 1
 

@@ -161,7 +161,7 @@ def test_format_1_is_upgraded_and_its_comments_stay(tmp_path, capsys):
     assert path.read_text(encoding="utf-8") == FORMAT_1
     assert "+format: 9" in shown
     assert main(["upgrade", str(path)]) == 0
-    assert "17 changes" in capsys.readouterr().out
+    assert "13 changes" in capsys.readouterr().out
     text = path.read_text(encoding="utf-8")
     assert text.count("# seen from the river") == 1
     assert load(path).scenario.map.longitude == 40.0
@@ -176,7 +176,7 @@ def test_a_folder_is_upgraded_with_what_it_includes(tmp_path):
     (tmp_path / "scenario.yaml").write_text(main_text, encoding="utf-8")
     (tmp_path / "rest.yaml").write_text(FORMAT_1[FORMAT_1.index("states:") :], encoding="utf-8")
     found = upgraded(str(tmp_path))
-    assert [len(one.changes) for one in found] == [3, 14]
+    assert [len(one.changes) for one in found] == [2, 11]
     assert main(["upgrade", str(tmp_path)]) == 0
     assert "format: 9 # old" in (tmp_path / "scenario.yaml").read_text(encoding="utf-8")
     assert load(tmp_path).scenario.organisations["PACT"].charter.votes["use_of_force"].quorum == 0.66

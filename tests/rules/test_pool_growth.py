@@ -112,7 +112,7 @@ def test_mesa_goes_on_with_its_orders_and_can_be_copied_and_replayed(options):
     assert small.fault is None and small.space.drawn.bytes > starts()[0].space.drawn.bytes
     assert small.chronicle == large.chronicle and small.orders.entries == large.orders.entries
     replayed = replay(small.start, 1, small.orders, small.day)
-    assert np.array_equal(replayed.world.states, large.space.world.states)
+    assert np.array_equal(replayed.space.world.states, large.space.world.states)
     small.policies = {}
     assert pickle.loads(pickle.dumps(small)).space.digest() == small.space.digest()
 

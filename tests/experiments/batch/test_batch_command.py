@@ -26,14 +26,14 @@ def test_help_and_wrong_usage_load_nothing_heavy(arguments):
 
 
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="a device that is always full is needed")
-@pytest.mark.parametrize("arguments", [["--help"], ["--version"], ["batch", "--help"], ["scenarios"], ["rules"]])
+@pytest.mark.parametrize("arguments", [["--help"], ["--version"], ["batch", "--help"], ["scenarios"], ["show", "rules"]])
 def test_no_room_for_what_is_printed_is_told(arguments):
     with open("/dev/full", "w") as full:
         told = command(*arguments, capture_output=False, stdout=full, stderr=subprocess.PIPE)
     assert (told.returncode, told.stderr) == (1, "error: No space left on device\n")
 
 
-@pytest.mark.parametrize("arguments", [["--help"], ["rules"], ["run", MINIMAL, "--json"]])
+@pytest.mark.parametrize("arguments", [["--help"], ["show", "rules"], ["run", MINIMAL, "--json"]])
 def test_nobody_reads_on(arguments):
     reads, writes = os.pipe()
     os.close(reads)

@@ -24,10 +24,10 @@ sys.exit(f"exit code {code}, loaded {heavy}" if code or heavy else 0)
     [
         "--help",
         "scenarios",
-        "schema",
+        "show schema",
         "check tutorial",
-        "resolve ballot-2010 --why organisations.CSTO.charter",
-        "rules --numbers",
+        "show scenario ballot-2010 --why organisations.CSTO.charter",
+        "show rules --numbers",
         "new world --from tutorial",
     ],
 )
