@@ -39,8 +39,8 @@ def table(head: Iterable[str], rows: Iterable[Iterable[str]]) -> str:
 
 def cli() -> Iterator[str]:
     """Yield a list of the commands, then the description, arguments and options of each, as its function declares them."""
+    from docs.generator.command_parameters import parameters_of, usage_of
     from sim.cli.app import COMMANDS, GROUPS, SHOW, TOPICS
-    from sim.cli.layout.help_pages import parameters_of, usage_of
 
     for heading, group in GROUPS.items():
         entries = [entry for one in group for entry in (TOPICS if one is SHOW else (one,))]

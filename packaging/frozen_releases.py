@@ -1,4 +1,7 @@
-"""Write the archives in `sim/game/storage/frozen` from git history. They never change; this records how they were made."""
+"""Write the archives in `sim/game/storage/migration/frozen` from git history.
+
+They never change; this records how they were made.
+"""
 
 import io
 import re
@@ -14,7 +17,7 @@ NOT_NEEDED = re.compile(r"^sim/(play|cli|lint|study|calibration|mesa)/|\.(progra
 def freeze(commit: str) -> None:
     """Write the archive of one commit."""
     tree = subprocess.run(["git", "archive", commit, "sim", "scenarios"], cwd=ROOT, capture_output=True, check=True).stdout
-    target = ROOT / "sim" / "game" / "storage" / "frozen" / f"{commit}.tar.xz"
+    target = ROOT / "sim" / "game" / "storage" / "migration" / "frozen" / f"{commit}.tar.xz"
     with tarfile.open(fileobj=io.BytesIO(tree)) as source, tarfile.open(target, "w:xz") as archive:
         for member in source:
             if member.isfile() and not NOT_NEEDED.search(member.name):

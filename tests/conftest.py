@@ -128,7 +128,7 @@ def pytest_terminal_summary(terminalreporter):
     from sim.rules.compiler import PLAIN
 
     if not PLAIN:
-        from sim.rules.compiler.program import ASKED, SHIPPED, read_program
+        from sim.rules.compiler.program import SHIPPED, read_program
 
-        if read_program(SHIPPED) is None or read_program(SHIPPED.with_name(ASKED)) is None:
+        if read_program(SHIPPED) is None:
             terminalreporter.write_line("shipped rules are stale: `python -m sim.rules.engine.build_bitcode` rebuilds them")

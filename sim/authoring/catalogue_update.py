@@ -30,7 +30,7 @@ from sim.utils.command_lines import quote_word
 from sim.utils.language.po_editor import PoEditor, set_translation
 from sim.utils.language.po_files import Key
 from sim.utils.language.translation import ENGLISH, text_folders
-from sim.utils.text_layout import decode, encode_like, with_unix_line_ends
+from sim.utils.text_layout import decode, with_unix_line_ends
 
 HEADER = """\
 # A comment gives the place of each text. Keep the words in braces, such as {whom}, as they are.
@@ -153,9 +153,8 @@ class _CatalogueWriter:
         self.file.parent.mkdir(parents=True, exist_ok=True)
         rewrite_file(self.file, self.editor.format(keys))
         for file, (source, _) in sources.items():
-            original = file.read_bytes()
-            if (edited := encode_like(original, source)) != original:
-                rewrite_file(file, edited)
+            if source != with_unix_line_ends(decode(file.read_bytes())):
+                rewrite_file(file, source.encode())
         moved = sum(count for _, count in sources.values())
         entries = [self.editor.entries[key] for key in keys]
         untranslated, fuzzy = sum(not any(entry.translations) for entry in entries), sum(entry.is_fuzzy for entry in entries)

@@ -8,7 +8,6 @@ import yaml
 
 from sim.scenario.migration.rewriting import Edit, with_edits
 from sim.scenario.reader.document import KeyPath
-from sim.utils.fast_yaml import LOADER
 
 _COMMENTS = re.compile(r".*#[^\n]*", re.DOTALL)
 """Matches the space between two values up to the end of its last comment."""
@@ -37,7 +36,7 @@ class _SourceTree:
 
     def __init__(self, source: str) -> None:
         self.source = source
-        self.root = yaml.compose(source, LOADER)
+        self.root = yaml.compose(source, yaml.CSafeLoader)
         self.line_starts = [0, *accumulate(len(line) + 1 for line in source.split("\n"))]
 
     def start(self, node: yaml.Node) -> int:

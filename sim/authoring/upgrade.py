@@ -16,7 +16,7 @@ from sim.scenario.reader.merged_source import included_files
 from sim.scenario.reader.strict_yaml import read
 from sim.scenario.reader.zip_archive import is_packed
 from sim.utils.atomic_files import rewrite_file
-from sim.utils.text_layout import encode_like, with_unix_line_ends
+from sim.utils.text_layout import with_unix_line_ends
 
 
 class Upgraded(NamedTuple):
@@ -55,8 +55,8 @@ def upgraded(name_or_path: str) -> list[Upgraded]:
 
 
 def written(one: Upgraded) -> None:
-    """Replace the old file with the upgraded one, keeping its encoding, line ends, permissions and links. Raises OSError."""
-    rewrite_file(one.path, encode_like(one.path.read_bytes(), one.after))
+    """Replace the old file with the upgraded one, in UTF-8, keeping its permissions and any symbolic link. Raises OSError."""
+    rewrite_file(one.path, one.after.encode())
 
 
 def write_all(files: Sequence[Upgraded]) -> None:

@@ -11,12 +11,11 @@ from types import MappingProxyType
 from typing import Annotated, Any, NamedTuple
 
 import typer
-from typer.core import TyperCommand, TyperGroup
+from typer.core import TyperGroup
 
 from sim import __version__
 from sim.cli.common import DONE, report_failure, telling
-from sim.cli.layout.help_pages import HELP, command_page, page, usage_of
-from sim.cli.output import page_width, print_notice, show
+from sim.cli.output import print_notice, show
 from sim.utils.input_files import protecting_inputs
 
 PROGRAM = "article4"
@@ -80,8 +79,6 @@ COMMANDS = tuple(entry for group in GROUPS.values() for one in group for entry i
 """Every command that has a module. The name of a topic of `show` has two words."""
 IN_PLACE = ("upgrade", "translate", "play", "seat")
 """The commands that may replace a file that they read: a scenario, a catalogue, or a save at the player's wish."""
-WIDEST_HELP = 80
-VERSION = ("--version", "Print the version and exit.")
 
 
 class Commands(Mapping[str, Any]):
@@ -103,23 +100,11 @@ class Commands(Mapping[str, Any]):
         return len(self._entries)
 
 
-def _help_width() -> int:
-    return min(WIDEST_HELP, page_width())
-
-
 def _built(entry: CommandEntry) -> Any:
     """A command with its options."""
     function = importlib.import_module(f"sim.cli.{entry.module}").command
-
-    class Command(TyperCommand):
-        def collect_usage_pieces(self, ctx: Any) -> list[str]:
-            return usage_of(function)
-
-        def format_help(self, ctx: Any, formatter: Any) -> None:
-            formatter.write(command_page(ctx.command_path, function, _help_width()))
-
     alone = typer.Typer(add_completion=False, pretty_exceptions_enable=False, rich_markup_mode=None)
-    alone.command(entry.name, cls=Command)(telling(function if entry.name in IN_PLACE else protecting_inputs()(function)))
+    alone.command(entry.name)(telling(function if entry.name in IN_PLACE else protecting_inputs()(function)))
     return typer.main.get_command(alone)
 
 
@@ -128,25 +113,16 @@ class LazyGroup(TyperGroup):
 
     prefix = ""
     groups: Mapping[str, Sequence[CommandEntry]] = GROUPS
-    options: Sequence[tuple[str, str]] = (VERSION, HELP)
 
     def __init__(self, **settings: Any) -> None:
         super().__init__(**settings)
         self.commands = Commands(self.prefix)  # type: ignore[assignment]
 
-    def collect_usage_pieces(self, ctx: Any) -> list[str]:
-        """Return the words after the group's name in its usage line."""
-        return ["COMMAND", "[ARGUMENTS]"]
-
-    def format_help(self, ctx: Any, formatter: Any) -> None:
+    def format_commands(self, ctx: Any, formatter: Any) -> None:
         """Write the commands under their headings."""
-        sections = {
-            heading: [(entry.name.removeprefix(self.prefix), entry.help) for entry in entries]
-            for heading, entries in self.groups.items()
-        }
-        usage = " ".join([ctx.command_path, *self.collect_usage_pieces(ctx)])
-        description = f"{self.help} `{ctx.command_path} COMMAND --help` describes a command."
-        formatter.write(page(usage, description, {**sections, "Options": self.options}, _help_width()))
+        for heading, entries in self.groups.items():
+            with formatter.section(heading):
+                formatter.write_dl([(entry.name.removeprefix(self.prefix), entry.help) for entry in entries])
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
         """Find the command. For an unknown one, suggest the closest, with the topics of `show`."""
@@ -172,7 +148,6 @@ class ShowGroup(LazyGroup):
 
     prefix = f"{SHOW.name} "
     groups = MappingProxyType({"Commands": TOPICS})
-    options = (HELP,)
 
 
 app = typer.Typer(
@@ -189,9 +164,14 @@ def _tell_version(asked: bool) -> None:
 
 @app.callback()
 def article4(
-    _version: Annotated[bool, typer.Option("--version", help=VERSION[1], is_eager=True, callback=_tell_version)] = False,
+    _version: Annotated[
+        bool, typer.Option("--version", help="Print the version and exit.", is_eager=True, callback=_tell_version)
+    ] = False,
 ) -> None:
-    """An agent-based simulation and strategy game about collective security treaties."""
+    """An agent-based simulation and strategy game about collective security treaties.
+
+    `article4 COMMAND --help` describes a command.
+    """
 
 
 def run_command_line(arguments: Sequence[str] | None) -> int:

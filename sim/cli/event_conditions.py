@@ -5,9 +5,7 @@ from datetime import date
 from typing import TYPE_CHECKING
 
 from sim.cli.common import DONE, FAULT
-from sim.cli.options import (
-    compile_first,
-)
+from sim.cli.options import compile_first
 from sim.cli.output import print_notice, show_line, write_json
 from sim.rules.vocab.calendar import NEVER, YEARS_IN_WEEK
 from sim.rules.vocab.number_format import percent

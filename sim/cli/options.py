@@ -1,6 +1,7 @@
 """Options shared by several commands, and the setup steps that use them."""
 
 import enum
+from contextlib import suppress
 from pathlib import Path
 from threading import Thread
 from typing import TYPE_CHECKING, Annotated
@@ -98,12 +99,17 @@ def beginning(scenario: str, overrides: list[str] | None, crises: Crises, uncert
 
 def preload_rules() -> None:
     """Load the compiled model in a thread. At a first start, that takes as long as the imports and the scenario together."""
-    from sim.rules.compiler.decorators import PLAIN, USUAL
+    from sim.rules.compiler.decorators import PLAIN
+    from sim.utils.cache_dirs import CacheError
 
-    if not (PLAIN or USUAL):
+    if not PLAIN:
         from sim.rules.compiler.program import load_linked_program
 
-        Thread(target=load_linked_program, name="preload").start()
+        def load() -> None:
+            with suppress(CacheError):  # the command meets it too, and reports it
+                load_linked_program()
+
+        Thread(target=load, name="preload").start()
 
 
 def first_day(start: "Start", seed: int, quiet: bool) -> "Run":

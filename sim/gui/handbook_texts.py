@@ -7,7 +7,6 @@ import yaml
 
 from sim.rules.charter.articles import Article, text_of
 from sim.utils.asset_paths import asset
-from sim.utils.fast_yaml import LOADER
 
 PARAGRAPH_BREAK = re.compile(r"\n\s*\n|\n\s*(?=(?:\d+|PK|RR)\.\d+ )")
 """An empty line, or the beginning of a clause such as 4.1 or PK.1."""
@@ -22,4 +21,4 @@ def read_paragraphs(article: Article) -> tuple[str, ...]:
 @cache
 def read_glossary() -> dict[str, str]:
     """Return the definition of each term, with its placeholders unfilled."""
-    return yaml.load(asset("texts", "words.yaml").read_text(encoding="utf-8"), LOADER)
+    return yaml.load(asset("texts", "words.yaml").read_text(encoding="utf-8"), yaml.CSafeLoader)

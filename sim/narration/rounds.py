@@ -1,6 +1,5 @@
 """Words for the decisions in the rounds of a war."""
 
-from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import translate
@@ -12,10 +11,9 @@ REASONS = translatable({
 })  # fmt: skip
 
 
-def reason_words(kind: int, reason: int, language: str) -> str:
+def reason_words(reason: int, language: str) -> str:
     """Return a side's reason for an event of a round as a clause, or "" if it has none."""
-    is_kind_of_crisis = kind == kinds.E_CEASEFIRE_OFFERED and reason < words.HAS_AIM  # as releases up to 0.6.0 logged it
-    return "" if is_kind_of_crisis or reason not in REASONS else translate(REASONS[reason], language)
+    return translate(REASONS[reason], language) if reason in REASONS else ""
 
 
 def wave_range(announced: float) -> tuple[float, float]:

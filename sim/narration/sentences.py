@@ -191,7 +191,7 @@ WORDS: dict[str, Callable[[EventContext], object]] = {
     "detail": detail_words,
     "help": detail_words,
     "alarm": alarm_words,
-    "why": lambda context: reason_words(int(context.row.kind), int(context.row.detail), context.language),
+    "why": lambda context: reason_words(int(context.row.detail), context.language),
     "wave": lambda context: wave_words(float(context.row.value), context.language),
     "crisis": crisis_words,
     "deed": lambda context: fill_first_complete(

@@ -442,7 +442,7 @@ ANSWERED = (
 """The scenario runs as it is written, but not as its author may expect, so the answer says so."""
 ADVISED = (
     CodeInfo("repaired-border", "syntax", "an outline crosses itself, and was repaired", "correct it, if the map looks wrong"),
-    CodeInfo("renamed-key", "schema", "a file of format 4 has a key of an older format", "run `article4 upgrade`"),
+    CodeInfo("renamed-key", "schema", "a file of formats 4 to 8 has a key of an older format", "run `article4 upgrade`"),
     CodeInfo("alias-expanded", "schema", "`upgrade` had to write out a shared value", "change each copy from now on"),
     CodeInfo(
         "undrawn-piece",

@@ -7,14 +7,10 @@ killed process is rebuilt.
 The user can choose a cache root that holds other files. Only what has a cache entry's name and checksum is ever deleted.
 """
 
-import atexit
-import functools
 import hashlib
 import os
 import re
-import shutil
 import stat
-import tempfile
 from contextlib import suppress
 from pathlib import Path
 
@@ -26,23 +22,21 @@ ENTRY_NAME = re.compile(r"[0-9a-f]{32}")
 """How the name of a cache entry starts: with a digest of what it depends on."""
 BY_PRODUCT_NAME = re.compile(r"\.[0-9a-f]{32}.*\.(lock|\d+)")
 """The name of an entry's lock, or of what a killed process left while it wrote the entry."""
+REMEDY = "set ARTICLE4_CACHE to a folder that only you can write to"
+
+
+class CacheError(OSError):
+    """There is no folder for the cache. The message gives the cause and the remedy."""
 
 
 def cache_home() -> Path:
-    """Return the cache root: `ARTICLE4_CACHE` if set, otherwise the platform's user cache folder."""
-    chosen = os.environ.get("ARTICLE4_CACHE")
-    if chosen:
+    """Return the cache root: `ARTICLE4_CACHE` if set, otherwise the platform's user cache folder. Raises CacheError."""
+    if chosen := os.environ.get("ARTICLE4_CACHE"):
         return Path(chosen)
-    with suppress(RuntimeError):  # a user without a home, such as a bare uid in a container
-        usual = user_cache_path("article4", appauthor=False)
-        if usual.is_absolute():  # older platformdirs return "~/.cache" unexpanded
-            return usual
-    return temporary_home()
-
-
-def temporary_home() -> Path:
-    """Return the user's own folder in the system's temporary directory."""
-    return Path(tempfile.gettempdir()) / f"article4-{os.getuid() if hasattr(os, 'getuid') else 'cache'}"
+    try:
+        return user_cache_path("article4", appauthor=False)
+    except RuntimeError:  # a user without a home, such as a bare uid in a container
+        raise CacheError(f"there is no home folder for the cache: {REMEDY}") from None
 
 
 def is_private_folder(folder: Path) -> bool:
@@ -57,35 +51,14 @@ def is_private_folder(folder: Path) -> bool:
 
 
 def usable_folder(name: str) -> Path:
-    """Return a private, writable cache folder with this name.
-
-    It is under `cache_home` if possible, otherwise in the system's temporary directory, and failing that a new folder for this
-    process only.
-    """
-    return lasting_folder(name) or folder_of_this_process()
-
-
-def lasting_folder(name: str) -> Path | None:
-    """Return a private, writable cache folder that outlasts the process, or None if there is none."""
-    for home in (cache_home(), temporary_home()):
-        folder = home / name
-        with suppress(OSError):
-            if home == temporary_home():
-                home.mkdir(mode=0o700, exist_ok=True)
-                if not is_private_folder(home):  # its parent is world-writable, so it could have been replaced
-                    continue
-            home.mkdir(parents=True, exist_ok=True)
-            folder.mkdir(mode=0o700, exist_ok=True)
-            if is_private_folder(folder) and os.access(folder, os.W_OK | os.X_OK):
-                return folder
-    return None
-
-
-@functools.cache
-def folder_of_this_process() -> Path:
-    """Return a temporary folder that is deleted on exit. With no lasting cache, every start compiles again."""
-    folder = Path(tempfile.mkdtemp(prefix="article4-"))
-    atexit.register(shutil.rmtree, folder, ignore_errors=True)
+    """Return a private, writable cache folder with this name. Raises CacheError if there can be none."""
+    folder = cache_home() / name
+    try:
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    except OSError as error:
+        raise CacheError(f"cannot create the cache folder {folder} ({error.strerror}): {REMEDY}") from None
+    if not (is_private_folder(folder) and os.access(folder, os.W_OK | os.X_OK)):
+        raise CacheError(f"the cache folder {folder} is a link, is read-only, or can be changed by another user: {REMEDY}")
     return folder
 
 

@@ -5,7 +5,6 @@ from functools import cache
 import yaml
 
 from sim.utils.asset_paths import asset_folder
-from sim.utils.fast_yaml import LOADER
 
 
 def recognised(meaning: str) -> tuple[str, ...]:
@@ -16,4 +15,4 @@ def recognised(meaning: str) -> tuple[str, ...]:
 @cache
 def _read_files() -> list[dict[str, list[str]]]:
     paths = sorted((asset_folder() / "texts").glob("recognised.*.yaml"))
-    return [yaml.load(path.read_text(encoding="utf-8"), LOADER) for path in paths]
+    return [yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader) for path in paths]

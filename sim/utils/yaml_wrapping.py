@@ -6,8 +6,6 @@ from collections.abc import Iterator
 
 import yaml
 
-from sim.utils.fast_yaml import LOADER
-
 WIDTH = 130
 SHORT_ITEM = 44
 """A collection whose items are all shorter than this, such as a series, is filled into lines instead of one item to a line."""
@@ -21,7 +19,7 @@ def wrap_yaml(text: str) -> str:
         yaml.YAMLError: The text is not YAML.
     """
     while True:
-        root = yaml.compose(text, Loader=LOADER)
+        root = yaml.compose(text, Loader=yaml.CSafeLoader)
         wrapped = text
         for begin, end, new in sorted(_find_edits(text, root), reverse=True):
             wrapped = wrapped[:begin] + new + wrapped[end:]

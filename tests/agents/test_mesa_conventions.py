@@ -164,15 +164,6 @@ def test_every_documented_attribute_of_a_state_exists(start):
             setattr(state, name, 1)
 
 
-def test_an_agent_may_keep_a_number_of_its_own(start):
-    class Numbered(State):
-        def __init__(self, model, index):
-            super().__init__(model, index)
-            self.number = 7
-
-    assert AllianceModel(start, 1, state_class=Numbered).state("KAZ").number == 7
-
-
 class FailsOnce(State):
     has_failed = False
 

@@ -16,11 +16,11 @@ import pytest
 from brief import python
 from replaying import replay
 
-from sim.agents import model
-from sim.agents import states as agents
+from sim.agents import reporters
 from sim.agents.model import AllianceModel, seed_of
 from sim.agents.starts import start_of
 from sim.agents.states import Charter, Organisation, Procedure, Relation, Seat, State
+from sim.agents.views import VOCABULARY
 from sim.rules.engine.run import Run
 from sim.rules.orders.order_log import OrderRefused, Orders
 from sim.rules.vocab import kinds
@@ -451,7 +451,7 @@ def test_every_quantity_is_documented_and_hides_nothing_of_mesa():
 
 def test_vocabularies_match_their_ranges():
     tables = {view.table.name: view.table for view in (State, Organisation, Seat, Relation, Charter, Procedure)}
-    for (table, name), words in agents.VOCABULARY.items():
+    for (table, name), words in VOCABULARY.items():
         field = next(field for field in tables[table].fields if field.name == name)
         assert field.span == f"0..{len(words) - 1}"
 
@@ -462,7 +462,7 @@ def test_vocabularies_match_their_ranges():
 def test_a_collector_with_all_three_kinds_of_reporters(start):
     the_model = AllianceModel(start, rng=1, collect=False)
     collector = mesa.DataCollector(
-        model_reporters={"credibility": model.credibility, "tick": "tick"},
+        model_reporters={"credibility": reporters.credibility, "tick": "tick"},
         agent_reporters={"code": "code"},
         agenttype_reporters={State: {"stability": "stability"}, Organisation: {"cohesion": lambda one: one.cohesion}},
     )
@@ -480,7 +480,7 @@ def test_a_collector_with_all_three_kinds_of_reporters(start):
 def test_the_built_in_collector_notes_every_day(start):
     the_model = lived(AllianceModel(start, rng=1), 10)
     table = the_model.datacollector.get_model_vars_dataframe()
-    assert list(table.columns) == list(model.REPORTERS)
+    assert list(table.columns) == list(reporters.REPORTERS)
     assert len(table) == 11
     assert table["members"].iloc[-1] == len(the_model.focus.members)
 
@@ -558,14 +558,14 @@ def batch(scenario, **options):
 
 def test_batch_run_of_mesa_in_one_process():
     for row in batch("real-timeline"):
-        assert set(model.REPORTERS) <= set(row)
+        assert set(reporters.REPORTERS) <= set(row)
         assert 0.0 <= row["credibility"] <= 1.0
 
 
 @pytest.mark.extended
 def test_batch_run_of_mesa_in_two_processes(start):
     def by_seed(rows):
-        return sorted((row["rng"], *(row[name] for name in model.REPORTERS)) for row in rows)
+        return sorted((row["rng"], *(row[name] for name in reporters.REPORTERS)) for row in rows)
 
     assert by_seed(batch(start, number_processes=2)) == by_seed(batch(start))
 

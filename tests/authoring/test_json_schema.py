@@ -165,7 +165,7 @@ def test_released_files_of_formats_2_and_3_keep_to_it_once_upgraded():
     assert len(worlds) >= 8
     for world in worlds:
         marked = [file.path.name for file in upgraded(str(world)) if not is_valid(file.after)]
-        assert marked == (["bookmarks.yaml"] if "own-siberia" in world.parts else []), world  # a seat's `office` has no effect
+        assert marked == [], world
 
 
 @pytest.mark.parametrize(

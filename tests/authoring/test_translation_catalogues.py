@@ -269,14 +269,14 @@ LAYOUTS = {
 
 
 @pytest.mark.parametrize("line_end", ["\n", "\r\n"])
-def test_moving_keeps_every_text_comment_and_line_end(tmp_path, line_end):
+def test_moving_keeps_every_text_and_comment(tmp_path, line_end):
     def source(texts):
         words = "".join(f"  w{index}: {text}\n\n" for index, text in enumerate(texts)).replace(": \n", ":\n")
         flags = ", ".join(f"w{index}: false" for index in range(len(texts)))
-        return f"{WORLD}flags: {{{flags}}}\nwords:\n{words}".replace("\n", line_end).encode()
+        return f"{WORLD}flags: {{{flags}}}\nwords:\n{words}".encode()
 
     file = tmp_path / "pact.yaml"
-    file.write_bytes(source(LAYOUTS))
+    file.write_bytes(source(LAYOUTS).replace(b"\n", line_end.encode()))
     before = load(file).scenario
     update = update_scenario_catalogue(str(file), "de", move=True)
     assert (update.moved, update.inline) == (8, 2)

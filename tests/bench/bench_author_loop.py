@@ -2,7 +2,7 @@
 
 Each command runs as a process of its own, alternately in both checkouts, with this Python and its libraries. The README's
 invasion is edited before each command. The table gives the medians of the CPU time. It needs a POSIX system, and both checkouts
-need up-to-date compiled programs.
+need an up-to-date compiled program.
 """
 
 import argparse

@@ -21,8 +21,8 @@ from pathlib import Path
 import numpy as np
 
 from sim.rules.compiler import llvm
-from sim.rules.compiler.program import Program, find_program, link_test_program
-from sim.rules.engine.compiling import compiled_program, ensure_ir_cached, entries
+from sim.rules.compiler.program import Program, find_program, link
+from sim.rules.engine.compiling import compiled_program, ensure_ir_cached, entries, package_rules
 from sim.rules.engine.day import TO_BE_DRAINED, begin, simulate_until
 from sim.scenario.build import Start, build
 from sim.scenario.load import load
@@ -71,7 +71,9 @@ def apart() -> Program:
     """The rules of a run, none written into another."""
     wanted = entries()
     ensure_ir_cached(wanted)
-    return link_test_program({entry.key: entry.kinds for entry in wanted}, {begin.__name__, simulate_until.__name__})
+    for rule in package_rules():
+        rule.is_seldom = True
+    return link({entry.key: entry.kinds for entry in wanted})
 
 
 def written(start: Start, program: Program, runs: int, folder: Path) -> list[str]:

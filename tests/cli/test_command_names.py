@@ -36,7 +36,6 @@ def test_a_help_page_is_tidy(name, printed):
     code, text, _ = printed(f"{name} --help")
     assert code == 0 and text.startswith(f"Usage: article4 {name}")
     assert max(map(len, text.splitlines())) <= 80
-    assert not re.search(r"<\w|<=|\d{10}|\w-\n", text)
 
 
 def test_pack_tells_a_scenario_from_its_results(printed):

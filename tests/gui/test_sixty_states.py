@@ -10,7 +10,6 @@ from worlds.many_states import many_states
 from sim.game.session import Game
 from sim.gui.map.atlas import atlas
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.utils.fast_yaml import DUMPER, LOADER
 
 pytestmark = pytest.mark.extended
 
@@ -20,14 +19,14 @@ STATES = 60
 @pytest.fixture(scope="module")
 def stage(tmp_path_factory):
     tmp_path = tmp_path_factory.mktemp("sixty")
-    world = yaml.load(many_states(STATES), LOADER)
+    world = yaml.load(many_states(STATES), yaml.CSafeLoader)
     lands = list(dict.fromkeys(owner for owner in atlas().owners if owner))[:STATES]
     world["map"] = {
         "projection": "natural_earth",
         "shown_as": {name: [land] for name, land in zip(world["states"], lands, strict=True)},
     }
     path = tmp_path / "sixty.yaml"
-    path.write_text(yaml.dump(world, sort_keys=False, Dumper=DUMPER), encoding="utf-8")
+    path.write_text(yaml.dump(world, sort_keys=False, Dumper=yaml.CSafeDumper), encoding="utf-8")
     game = Game.start(str(path), 3, {"S000": "person"})
     game.advance(date(2003, 6, 1), answers=False)
     stage = Stage(lambda app: GameScreen(app, game), size=(1920, 1080), scale=1.0, reduced_motion=True)

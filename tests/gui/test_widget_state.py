@@ -70,12 +70,14 @@ def test_a_colour_laid_over_is_the_colour_blended():
 def test_the_store_of_pictures_suits_the_screen_and_lets_the_oldest_go():
     cache = SurfaceCache()
     cache.suit(2.0)
-    assert cache.budget == MOST * USUAL
+    assert cache.entries.maxsize == MOST * USUAL
     for number in range(60):
         cache.get(number, lambda: pygame.Surface((512, 512), 0, 32))
-    assert USUAL < cache.held <= MOST * USUAL and 59 in cache.entries and 0 not in cache.entries
+    assert USUAL < cache.entries.currsize <= MOST * USUAL and 59 in cache.entries and 0 not in cache.entries
     cache.suit(1.0)
-    assert cache.budget == USUAL and cache.held <= USUAL and 59 in cache.entries
+    assert cache.entries.maxsize == USUAL
+    huge = cache.get("huge", lambda: pygame.Surface((2048, 2048), 0, 32))
+    assert cache.get("huge", lambda: None) is huge
 
 
 @pytest.mark.parametrize("gaps", [(), (5,), (40, 41), (0, 1, 2, 3)])

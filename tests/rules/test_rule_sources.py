@@ -128,4 +128,4 @@ def test_only_the_compilers_own_modules_import_numba():
     package = rule_sources()[0].parents[2]
     naming = [path for path in package.rglob("*.py") if "numba" in path.read_text(encoding="utf-8")]
     importers = {path.name for path in naming if any(m.split(".")[0] == "numba" for m in imports_of(path))}
-    assert importers == {"lowering.py", "pointers.py", "numba_fallback.py"}
+    assert importers == {"lowering.py", "pointers.py"}

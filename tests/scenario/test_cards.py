@@ -56,10 +56,6 @@ def card(**changed) -> dict:
     [
         ({"leave": {"says": "It fell.", "threat": 3, "answer": "wait"}}, "give either an outcome"),
         ({"leave": {"says": "It stood.", "home": 2}}, "leaving the card is as good in every respect"),
-        (
-            {"answers": {name: card()["answers"]["wait"] | {"past": {"dead": 1}} for name in ("one", "two")}},
-            "must be available in every",
-        ),
         ({"answers": {"wait": card()["answers"]["wait"], "sleep": card()["answers"]["wait"]}}, "is dominated"),
     ],
 )
@@ -77,8 +73,8 @@ def shift(*states: str) -> dict:
 @pytest.mark.parametrize(
     ("name", "answer", "keys", "said"),
     [
-        ("test", shift("me", "RUS"), {"past": {"answered": {"test": "some"}}}, "has no answer"),
-        ("test", shift("me", "RUS"), {"past": {"answered": {"unpaid": "all"}}}, "there is no card"),
+        ("test", shift("me", "RUS"), {"if": "answered(test, some)"}, "has no answer"),
+        ("test", shift("me", "RUS"), {"if": "answered(unpaid, all)"}, "there is no card"),
         ("asked-membership-test", shift("me", "RUS"), {}, "gives no `order` of that kind"),
         ("test", shift("me", "whom"), {}, "name a state or a role"),
         ("test", shift("me", "whom"), {"whom": "rivall"}, "there is no state or role"),

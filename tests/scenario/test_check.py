@@ -62,7 +62,7 @@ def test_check_lists_what_load_refuses_and_never_raises():
     for path in BROKEN[:10]:
         with pytest.raises(ScenarioError) as refused:
             load(path)
-        assert list(examine(path).faults) == list(refused.value.faults)
+        assert sorted(examine(path).faults, key=lambda fault: fault.severity) == list(refused.value.faults)
     assert [fault.key for fault in examine("no-such-world").faults] == ["unknown-scenario"]
 
 

@@ -11,12 +11,11 @@ import tracemalloc
 from pathlib import Path
 
 import pytest
-import yaml
 from hypothesis import example, given
 from hypothesis import strategies as st
 
 from sim.scenario.errors import Diagnostic, ScenarioError, Source, SourceLocation
-from sim.scenario.reader import strict_yaml, text_files, yaml_syntax, yaml_tree
+from sim.scenario.reader import text_files, yaml_syntax, yaml_tree
 from sim.scenario.reader.document import Document
 from sim.scenario.reader.strict_yaml import read, read_text
 from sim.scenario.reader.yaml_syntax import MAX_DEPTH
@@ -26,14 +25,6 @@ pytestmark = pytest.mark.extended
 
 ROOT = Path(__file__).resolve().parents[2]
 SHIPPED = sorted((ROOT / "scenarios").rglob("*.yaml"))
-LOADERS = {"libyaml": yaml.CSafeLoader, "python": yaml.SafeLoader}
-
-
-@pytest.fixture(params=LOADERS)
-def parser(request, monkeypatch):
-    """Both parsers whose events can be read; what the project promises holds for both."""
-    monkeypatch.setattr(strict_yaml, "LOADER", LOADERS[request.param])
-    return request.param
 
 
 def data_of(text: str):
@@ -110,32 +101,32 @@ SCALARS = [
 
 
 @pytest.mark.parametrize(("written", "meant"), SCALARS)
-def test_scalars_have_the_types_of_yaml_1_2(parser, written, meant):
+def test_scalars_have_the_types_of_yaml_1_2(written, meant):
     value = data_of(f"value: {written}")["value"]
     assert value == meant
     assert type(value) is type(meant)
 
 
-def test_keys_are_texts_whole_numbers_or_dates_as_texts(parser):
+def test_keys_are_texts_whole_numbers_or_dates_as_texts():
     data = data_of("NO: 1\n1992: 2\n2010-06-11: 3\n'1992': 4\n'true': 5\n\"<<\": 6\n'': 7\n")
     assert data == {"NO": 1, 1992: 2, "2010-06-11": 3, "1992": 4, "true": 5, "<<": 6, "": 7}
 
 
-def test_order_of_the_file_is_kept(parser):
+def test_order_of_the_file_is_kept():
     assert list(data_of("b: 1\na: {z: 1, y: 2}\nc: 3")) == ["b", "a", "c"]
     assert list(data_of("b: 1\na: {z: 1, y: 2}\nc: 3")["a"]) == ["z", "y"]
 
 
-def test_block_texts_and_comments_are_read(parser):
+def test_block_texts_and_comments_are_read():
     assert data_of("# head\na: |  # note\n  one\n  two\nb: >-\n  three\n  four\n") == {"a": "one\ntwo\n", "b": "three four"}
 
 
-def test_a_list_or_a_text_may_be_the_whole_document(parser):
+def test_a_list_or_a_text_may_be_the_whole_document():
     assert data_of("- 1\n- [2]") == [1, [2]]
     assert data_of("--- text\n...\n") == "text"
 
 
-def test_yaml_1_2_may_be_declared(parser):
+def test_yaml_1_2_may_be_declared():
     assert data_of("%YAML 1.2\n---\na: 1\n") == {"a": 1}
 
 
@@ -158,27 +149,27 @@ def test_what_a_program_writes_as_json_is_read_as_it_was_meant(data):
 
 
 @pytest.mark.parametrize("text", [r"a: \ud83d\udea9", r"a: '\ud83d\udea9'", "a: |\n  \\ud83d\\udea9"])
-def test_elsewhere_a_backslash_is_a_backslash(parser, text):
+def test_elsewhere_a_backslash_is_a_backslash(text):
     assert data_of(text)["a"].strip() == r"\ud83d\udea9"
 
 
 # ------------------------------------------------------------------------------------------------ aliases
 
 
-def test_an_alias_is_written_out_and_shares_nothing(parser):
+def test_an_alias_is_written_out_and_shares_nothing():
     data = data_of("base: &base {x: [1, 2]}\nfirst: *base\nsecond: *base\n")
     assert data["first"] == data["second"] == data["base"] == {"x": [1, 2]}
     data["first"]["x"].append(3)
     assert data["second"]["x"] == data["base"]["x"] == [1, 2]
 
 
-def test_an_alias_stands_where_it_is_used_and_its_contents_where_they_were_written(parser):
+def test_an_alias_stands_where_it_is_used_and_its_contents_where_they_were_written():
     document = read_text("base: &base {x: 1}\nfirst:   *base\n", "a.yaml")
     assert document.place(("first",)) == SourceLocation("a.yaml", 2, 10)
     assert document.place(("first", "x")) == SourceLocation("a.yaml", 1, 17)
 
 
-def test_an_anchor_on_a_key_or_text_may_be_used(parser):
+def test_an_anchor_on_a_key_or_text_may_be_used():
     assert data_of("&name KGZ: &text one\nwho: *name\nwhat: *text\n") == {"KGZ": "one", "who": "KGZ", "what": "one"}
 
 
@@ -202,14 +193,14 @@ SAMPLE = "# état\r\nstates:\r\n  Ж😀: {stability: 0.35, on: [a,   ж]}\r\n  
         (("states", "KGZ", "empty"), 7, 11, 5),
     ],
 )
-def test_places_count_lines_and_characters_from_one(parser, path, line, column, key_column):
+def test_places_count_lines_and_characters_from_one(path, line, column, key_column):
     document = read_text(SAMPLE, "a.yaml")
     assert document.places[path] == SourceLocation("a.yaml", line, column)
     if key_column is not None:
         assert document.key_place(path).column == key_column
 
 
-def test_key_of_a_block_stands_on_its_own_line(parser):
+def test_key_of_a_block_stands_on_its_own_line():
     document = read_text(SAMPLE, "a.yaml")
     assert document.key_place(("states",)) == SourceLocation("a.yaml", 2, 1)
     assert document.key_place(("states", "KGZ")) == SourceLocation("a.yaml", 4, 3)
@@ -267,14 +258,6 @@ def test_every_value_of_a_shipped_file_stands_where_its_place_says(path):
             assert here.startswith(value.split("\n")[0].split(" ")[0])
         elif isinstance(value, int | float) and not isinstance(value, bool) and here[0] not in "&*":
             assert float(here.split(",")[0].split("}")[0].split("]")[0].split("#")[0]) == value
-
-
-def test_shipped_files_are_the_same_to_both_parsers(monkeypatch):
-    small = sorted(SHIPPED, key=lambda path: path.stat().st_size)[:6]
-    monkeypatch.setattr(strict_yaml, "LOADER", yaml.CSafeLoader)
-    with_libyaml = [read(path) for path in small]
-    monkeypatch.setattr(strict_yaml, "LOADER", yaml.SafeLoader)
-    assert [read(path) for path in small] == with_libyaml
 
 
 # ------------------------------------------------------------------------------------------------ refusals
@@ -412,7 +395,7 @@ BAD = [
 
 
 @pytest.mark.parametrize(("text", "expected", "words"), [case[1:] for case in BAD], ids=[case[0] for case in BAD])
-def test_a_bad_text_is_refused_with_every_fault_and_its_place(parser, text, expected, words):
+def test_a_bad_text_is_refused_with_every_fault_and_its_place(text, expected, words):
     faults = faults_of(text)
     assert [(fault.key, fault.place.line, fault.place.column) for fault in faults] == expected
     assert words in faults[0].message
@@ -420,7 +403,7 @@ def test_a_bad_text_is_refused_with_every_fault_and_its_place(parser, text, expe
     assert all(fault.source_line == Source("", text).lines[fault.place.line - 1] for fault in faults)
 
 
-def test_every_rule_of_syntax_is_shown_by_a_bad_text(parser):
+def test_every_rule_of_syntax_is_shown_by_a_bad_text():
     said = " / ".join(fault.message for _, text, *_ in BAD for fault in faults_of(text))
     for rule in yaml_syntax.SYNTAX_RULES:
         assert rule.message.split("{start}")[0].replace("}}", "}") in said
@@ -452,20 +435,20 @@ def test_what_the_parser_says_is_shown_where_no_rule_knows_it(monkeypatch):
 # ------------------------------------------------------------------------------------------------ bounds, exactly
 
 
-def test_depth_is_bounded_exactly(parser):
+def test_depth_is_bounded_exactly():
     deepest = "[" * MAX_DEPTH + "]" * MAX_DEPTH
     assert data_of(deepest)
     assert spots(f"[{deepest}]") == [("too-deep", 1, MAX_DEPTH + 1)]
 
 
-def test_depth_counts_what_an_alias_brings_in(parser):
+def test_depth_counts_what_an_alias_brings_in():
     half = "[" * 40 + "]" * 40
     fits = "[" * 23 + "*a" + "]" * 23
     assert data_of(f"a: &a {half}\nb: {fits}\n")
     assert spots(f"a: &a {half}\nb: [{fits}]\n") == [("too-deep", 2, 28)]
 
 
-def test_number_of_nodes_is_bounded_exactly(parser, monkeypatch):
+def test_number_of_nodes_is_bounded_exactly(monkeypatch):
     assert yaml_tree.MAX_NODES == 400_000
     monkeypatch.setattr(yaml_tree, "MAX_NODES", 500)
     fits = "[" + "1," * 499 + "]"
@@ -473,7 +456,7 @@ def test_number_of_nodes_is_bounded_exactly(parser, monkeypatch):
     assert spots(fits[:-1] + "1]") == [("too-many-nodes", 1, 1000)]
 
 
-def test_number_of_nodes_counts_keys_and_aliases(parser, monkeypatch):
+def test_number_of_nodes_counts_keys_and_aliases(monkeypatch):
     monkeypatch.setattr(yaml_tree, "MAX_NODES", 1000)
     tenth = "a: &a [" + "1," * 98 + "]\n"
     rest = "".join(f"b{i}: *a\n" for i in range(9))
@@ -481,7 +464,7 @@ def test_number_of_nodes_counts_keys_and_aliases(parser, monkeypatch):
     assert data_of(tenth + rest[: rest.rindex("b")])["b7"] == [1] * 98
 
 
-def test_length_of_a_text_is_bounded_exactly(parser):
+def test_length_of_a_text_is_bounded_exactly():
     assert data_of(f"a: {'x' * MAX_SCALAR}") == {"a": "x" * MAX_SCALAR}
     assert [fault.key for fault in faults_of(f"a: '{'x' * (MAX_SCALAR + 1)}'")] == ["text-too-long"]
 
@@ -713,13 +696,6 @@ def test_the_largest_honest_file_is_read_within_200_megabytes(tmp_path):
     assert megabytes < 200.0
 
 
-@pytest.mark.parametrize("name", HOSTILE)
-def test_small_hostile_texts_are_refused_by_the_plain_parser_too(name, monkeypatch):
-    monkeypatch.setattr(strict_yaml, "LOADER", yaml.SafeLoader)
-    text, key = HOSTILE[name]
-    assert faults_of(text)[0].key == key
-
-
 # ------------------------------------------------------------------------------------------------ whatever comes
 
 PIECES = [
@@ -809,23 +785,16 @@ def outcome_of(text: str) -> Document | ScenarioError:
         return error
 
 
-def test_any_text_is_either_read_or_refused_and_both_parsers_agree(monkeypatch):
+def test_any_text_is_either_read_or_refused():
     kinds = set()
     for number in range(2000):
-        text = random_text(number)
-        outcomes = []
-        for loader in LOADERS.values():
-            monkeypatch.setattr(strict_yaml, "LOADER", loader)
-            outcomes.append(outcome_of(text))
-        for outcome in outcomes:
-            if isinstance(outcome, Document):
-                check_document(outcome)
-                kinds.add("read")
-            else:
-                check_error(outcome)
-                kinds.update(fault.key for fault in outcome.faults)
-        if all(isinstance(outcome, Document) for outcome in outcomes):
-            assert outcomes[0] == outcomes[1]
+        outcome = outcome_of(random_text(number))
+        if isinstance(outcome, Document):
+            check_document(outcome)
+            kinds.add("read")
+        else:
+            check_error(outcome)
+            kinds.update(fault.key for fault in outcome.faults)
     expected = {
         "read",
         "syntax",

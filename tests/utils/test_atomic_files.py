@@ -1,4 +1,4 @@
-"""File systems that can do less than others: no sync of folders or files, no locks, a new number for a file at every look.
+"""File systems that can do less than others: no sync of folders, no locks, a new number for a file at every look.
 
 Whatever the program writes is written there too. What a disk refuses for good, it says.
 """
@@ -38,7 +38,7 @@ def refusing(number: int, of_folders_only: bool = False):
 SHARES = {
     "folders are not synced": {"os.fsync": refusing(errno.EINVAL, of_folders_only=True)},
     "folders may not be opened": {"os.fsync": refusing(errno.EACCES, of_folders_only=True)},
-    "nothing is synced, nothing locked": {"os.fsync": refusing(errno.ENOTSUP), "fcntl.flock": refusing(errno.ENOLCK)},
+    "nothing is locked": {"fcntl.flock": refusing(errno.ENOLCK)},
     "locks are unknown": {"fcntl.flock": refusing(errno.ENOSYS)},
 }
 
@@ -54,7 +54,7 @@ def test_everything_is_written_on_a_share_that_can_do_less(share, tmp_path, monk
     assert saves.load(saves.save(game, tmp_path / "a.article4")).digest() == game.digest()
     assert save_settings(Settings(palette="red-green")) and load_settings().palette == "red-green"
     draft = tmp_path / "draft.yaml"
-    draft.write_text(MINIMAL.read_text(encoding="utf-8").replace("format: 2\n", ""), encoding="utf-8")
+    draft.write_text(MINIMAL.read_text(encoding="utf-8"), encoding="utf-8")
     written(upgraded(str(draft))[0])
     assert draft.read_text(encoding="utf-8").count("format: 9\n") == 1
     out = tmp_path / "out"

@@ -2,6 +2,7 @@
 
 import os
 import stat
+import subprocess
 import sys
 import zipfile
 from pathlib import Path
@@ -17,23 +18,21 @@ posix = pytest.mark.skipif(not hasattr(os, "getuid"), reason="this system keeps 
 
 
 @pytest.fixture
-def own_places(tmp_path, monkeypatch):
-    """A cache folder and a folder for temporary files of the test's own."""
-    cache, temporary = tmp_path / "cache", tmp_path / "tmp"
-    temporary.mkdir()
-    monkeypatch.setenv("ARTICLE4_CACHE", str(cache))
-    monkeypatch.setattr(cache_dirs.tempfile, "gettempdir", lambda: str(temporary))
-    monkeypatch.setattr(cache_dirs.tempfile, "tempdir", str(temporary))
-    cache_dirs.folder_of_this_process.cache_clear()
-    yield cache, temporary
-    cache_dirs.folder_of_this_process.cache_clear()
+def cache(tmp_path, monkeypatch):
+    """A cache folder of the test's own."""
+    monkeypatch.setenv("ARTICLE4_CACHE", str(tmp_path / "cache"))
+    return tmp_path / "cache"
 
 
-def test_a_user_without_a_home_has_a_cache_too(monkeypatch):
-    for name in ("ARTICLE4_CACHE", "XDG_CACHE_HOME"):
+@posix
+def test_a_user_without_a_home_is_told_to_name_a_cache(monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)
+    for name in ("ARTICLE4_CACHE", "XDG_CACHE_HOME", "HOME"):
         monkeypatch.delenv(name, raising=False)
-    monkeypatch.setattr(os.path, "expanduser", lambda path: path)  # what it does for who has none
-    assert cache_dirs.cache_home() == cache_dirs.temporary_home()
+    monkeypatch.setattr("pwd.getpwuid", {}.__getitem__)
+    with pytest.raises(OSError, match="set ARTICLE4_CACHE"):
+        cache_dirs.usable_folder("forms")
+    assert not [*tmp_path.iterdir()]
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere the platform's own place is taken")
@@ -46,29 +45,22 @@ def test_caches_lie_where_a_user_has_them(monkeypatch, tmp_path):
 
 
 @posix
-def test_what_is_made_is_for_this_user_alone(own_places):
-    cache, _ = own_places
+def test_what_is_made_is_for_this_user_alone(cache):
     made = cache_dirs.usable_folder("forms")
     assert made == cache / "forms"
     assert stat.S_IMODE(made.stat().st_mode) == 0o700
 
 
-def test_a_cache_that_cannot_be_written_is_replaced(own_places):
-    cache, temporary = own_places
+@pytest.mark.parametrize("command", ["check tutorial", "run tutorial", "batch tutorial --runs 2"])
+def test_a_cache_that_cannot_be_written_is_one_message(cache, command):
     cache.write_text("a file where a folder should be")
-    assert cache_dirs.usable_folder("forms") == cache_dirs.temporary_home() / "forms"
-    temporary.joinpath(cache_dirs.temporary_home().name, "forms").rmdir()
-    cache_dirs.temporary_home().rmdir()
-    cache_dirs.temporary_home().write_text("another")
-    left = cache_dirs.usable_folder("forms")
-    assert left == cache_dirs.usable_folder("forms")
-    assert left.parent == temporary
+    done = subprocess.run([sys.executable, "-m", "sim.cli", *command.split()], cwd=cache.parent, capture_output=True, text=True)
+    assert done.returncode == 1 and done.stderr.count("set ARTICLE4_CACHE") == 1 and "Traceback" not in done.stderr
 
 
 @posix
 @pytest.mark.parametrize("trap", ["link", "open to all", "somebody else's"])
-def test_a_folder_that_somebody_else_prepared_is_not_used(own_places, tmp_path, monkeypatch, trap):
-    cache, _ = own_places
+def test_a_folder_that_somebody_else_prepared_is_not_used(cache, tmp_path, monkeypatch, trap):
     cache.mkdir()
     prepared = tmp_path / "prepared"
     prepared.mkdir()
@@ -83,16 +75,8 @@ def test_a_folder_that_somebody_else_prepared_is_not_used(own_places, tmp_path, 
         else:
             own = os.getuid()
             monkeypatch.setattr(os, "getuid", lambda: own + 1)
-    assert cache_dirs.usable_folder("forms") != cache / "forms"
-
-
-@posix
-def test_nor_is_a_prepared_place_for_temporary_files(own_places):
-    cache, _ = own_places
-    cache.write_text("")
-    cache_dirs.temporary_home().mkdir()
-    cache_dirs.temporary_home().chmod(0o777)
-    assert not cache_dirs.usable_folder("forms").is_relative_to(cache_dirs.temporary_home())
+    with pytest.raises(OSError, match="set ARTICLE4_CACHE"):
+        cache_dirs.usable_folder("forms")
 
 
 @pytest.mark.parametrize("damage", [lambda whole: whole[:-1], lambda whole: b"", lambda whole: whole[:40] + b"x" + whole[41:]])
@@ -151,7 +135,7 @@ def test_files_that_the_cache_did_not_write_are_kept(tmp_path):
     assert {*tmp_path.iterdir()} == {*entries[:2], *others}
 
 
-def test_only_unchanged_unpacked_scenarios_are_evicted(own_places, tmp_path, monkeypatch):
+def test_only_unchanged_unpacked_scenarios_are_evicted(cache, tmp_path, monkeypatch):
     monkeypatch.setattr(zip_archive, "KEPT", 1)
     own = cache_dirs.usable_folder("worlds") / "mine"
     own.mkdir()
@@ -169,8 +153,7 @@ def test_only_unchanged_unpacked_scenarios_are_evicted(own_places, tmp_path, mon
     assert [path.exists() for path in (own, *mains)] == [True, True, False, True]
 
 
-def test_installed_scenarios_survive_a_check_in_a_folder_that_is_cache_and_home(own_places, monkeypatch):
-    cache, _ = own_places
+def test_installed_scenarios_survive_a_check_in_a_folder_that_is_cache_and_home(cache, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(cache))
     monkeypatch.setattr(result_cache, "ON_DISK", 1)
     monkeypatch.setattr(result_cache, "_written", set())  # a process stores only its first few scenarios

@@ -24,7 +24,7 @@ EXEMPT = {
     "utils/cache_dirs.py:write_checksummed": "replaces the file itself, under a name that other processes do not share",
     "utils/archives.py:add_file": "writes a member of an archive that is already open",
     "experiments/archives/archive.py:_extract": "creates new files in an empty folder, and removes them on failure",
-    "game/storage/format1.py:_run_exporter": "writes into a temporary folder",
+    "game/storage/migration/format1.py:_run_exporter": "writes into a temporary folder",
     "gui/app.py:dump_screen_text": "replaces the file itself, too often to wait for the disk",
     "cli/__init__.py": "opens the null device",
 }

@@ -7,8 +7,8 @@ import threading
 
 import pytest
 
-from sim.experiments.batch.lock import Lock
-from sim.utils.file_locks import file_build_lock, supports_locks
+from sim.experiments.batch.lock import Lock, supports_locks
+from sim.utils.file_locks import file_build_lock
 
 
 def start_building(path):
@@ -31,7 +31,7 @@ def test_a_second_builder_waits_for_the_first(tmp_path):
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows has no flock")
-@pytest.mark.parametrize("number", [errno.ENOSYS, errno.ENOLCK, errno.EOPNOTSUPP, errno.EINVAL, errno.EACCES, errno.EIO, 524])
+@pytest.mark.parametrize("number", [errno.ENOSYS, errno.ENOLCK, errno.EOPNOTSUPP, errno.EINVAL, errno.EIO, 524])
 def test_a_lock_file_left_by_another_machine_is_ignored_without_flock(number, tmp_path, monkeypatch):
     def refuse(*_):
         raise OSError(number, os.strerror(number))

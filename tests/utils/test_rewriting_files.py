@@ -1,4 +1,4 @@
-"""A rewritten file keeps its encoding, line ends, permissions and links."""
+"""A rewritten file is UTF-8, and keeps its permissions and symbolic links."""
 
 import errno
 import os
@@ -10,8 +10,7 @@ import pytest
 from sim.cli import main
 from sim.experiments.pages.hindcast import BEGIN, END, write_page
 from sim.scenario.load import load
-from sim.utils.atomic_files import rewrite_file, write_atomically
-from sim.utils.text_layout import encode_like
+from sim.utils.atomic_files import write_atomically
 
 OLD = """format: 1
 id: old
@@ -44,7 +43,7 @@ def old_scenario(folder: Path, encode=str.encode) -> Path:
 @pytest.mark.parametrize(
     ("end", "encoding"), [("\r\n", "utf-8"), ("\r", "utf-8"), ("\r\n", "utf-8-sig"), ("\r\n", "utf-16"), ("\n", "utf-32")]
 )
-def test_upgrade_keeps_encoding_and_line_ends(tmp_path, end, encoding):
+def test_upgrade_reads_any_encoding_and_line_ends(tmp_path, end, encoding):
     def encode(text):
         return text.replace("\n", end).encode(encoding)
 
@@ -52,7 +51,7 @@ def test_upgrade_keeps_encoding_and_line_ends(tmp_path, end, encoding):
     assert main(["upgrade", str(plain), str(other)]) == 0
     assert (plain / "more.yaml").read_bytes() != MORE.encode()
     for name in ("scenario.yaml", "more.yaml"):
-        assert (other / name).read_bytes() == encode((plain / name).read_bytes().decode())
+        assert (other / name).read_bytes() == (plain / name).read_bytes()
 
 
 @pytest.mark.extended
@@ -61,21 +60,15 @@ def test_an_old_scenario_from_windows_loads_without_an_upgrade(tmp_path):
     assert load(folder).scenario == load(old_scenario(tmp_path / "plain")).scenario
 
 
-def test_unchanged_lines_keep_their_own_line_end():
-    assert encode_like(b"a\r\nb\nc\r\nd", "a\nb\nnew\nc\nd") == b"a\r\nb\nnew\r\nc\r\nd"
-
-
 @posix
 def test_upgrade_keeps_permissions_and_links(tmp_path):
     folder = old_scenario(tmp_path / "old")
     (folder / "scenario.yaml").rename(folder / "real.yaml")
     (folder / "scenario.yaml").symlink_to("real.yaml")
-    os.link(folder / "more.yaml", tmp_path / "twin.yaml")
     (folder / "real.yaml").chmod(0o600)
     (folder / "more.yaml").chmod(0o664)
     assert main(["upgrade", str(folder)]) == 0
     assert (folder / "scenario.yaml").is_symlink() and (folder / "real.yaml").read_bytes().startswith(b"format: 9")
-    assert (folder / "more.yaml").samefile(tmp_path / "twin.yaml") and (tmp_path / "twin.yaml").read_bytes() != MORE.encode()
     assert [(folder / name).stat().st_mode & 0o777 for name in ("real.yaml", "more.yaml")] == [0o600, 0o664]
     assert not [*tmp_path.rglob("*part")]
 
@@ -83,14 +76,14 @@ def test_upgrade_keeps_permissions_and_links(tmp_path):
 def test_a_failed_upgrade_leaves_every_file_in_the_old_format(tmp_path, capsys, monkeypatch):
     folder = old_scenario(tmp_path / "old")
     before = (folder / "scenario.yaml").read_bytes()
-    replace = os.replace
+    replace = os.rename
 
     def replace_unless_more(source, target):
         if os.path.basename(target) == "more.yaml":
             raise OSError(errno.ENOSPC, "No space left on device")
         replace(source, target)
 
-    monkeypatch.setattr(os, "replace", replace_unless_more)
+    monkeypatch.setattr(os, "rename", replace_unless_more)
     assert main(["upgrade", str(folder)]) == 1
     assert "more.yaml" in capsys.readouterr().err
     assert (folder / "scenario.yaml").read_bytes() == before and (folder / "more.yaml").read_bytes() == MORE.encode()
@@ -104,22 +97,6 @@ def test_upgrade_does_not_pretend_to_change_a_packed_scenario(tmp_path, capsys):
 
 
 @posix
-def test_a_hard_linked_file_is_restored_if_the_disk_fails(tmp_path, monkeypatch):
-    path, outcomes = tmp_path / "file", iter([None, OSError(errno.ENOSPC, "full"), None])
-    path.write_bytes(b"old")
-    os.link(path, tmp_path / "twin")
-
-    def fsync(_handle):
-        if error := next(outcomes):
-            raise error
-
-    monkeypatch.setattr(os, "fsync", fsync)
-    with pytest.raises(OSError, match="full"):
-        rewrite_file(path, b"new and longer")
-    assert path.read_bytes() == b"old" and not [*tmp_path.glob("*part")]
-
-
-@posix
 def test_a_replaced_result_keeps_its_permissions_but_a_link_in_its_place_is_not_followed(tmp_path):
     private, link = tmp_path / "private", tmp_path / "link"
     private.touch(0o600)
@@ -129,11 +106,9 @@ def test_a_replaced_result_keeps_its_permissions_but_a_link_in_its_place_is_not_
     assert private.read_bytes() == b"one" and private.stat().st_mode & 0o777 == 0o600
 
 
-def test_a_hindcast_page_keeps_its_line_ends(tmp_path):
+def test_a_hindcast_page_from_windows_gets_one_kind_of_line_end(tmp_path):
     page = tmp_path / "page.md"
     page.write_bytes(f"# Title\r\n{BEGIN}\r\n{END}\r\n".encode("utf-8-sig"))
     write_page(page, "Headline", [], [])
     content = page.read_bytes()
-    assert (
-        content.startswith(b"\xef\xbb\xbf# Title") and b"Headline" in content and content.count(b"\n") == content.count(b"\r\n")
-    )
+    assert content.startswith(b"# Title\n") and b"Headline" in content and b"\r" not in content

@@ -10,8 +10,6 @@ import sys
 
 import yaml
 
-from sim.utils.fast_yaml import DUMPER
-
 YEARS = 20
 PER_ALLIANCE = 4
 """One state in so many is in the alliance."""
@@ -38,7 +36,7 @@ def many_states(count: int) -> str:
         },
         "events": events(names, members),
     }
-    return f"# Written by many_states.py {count}\n" + yaml.dump(world, sort_keys=False, Dumper=DUMPER)
+    return f"# Written by many_states.py {count}\n" + yaml.dump(world, sort_keys=False, Dumper=yaml.CSafeDumper)
 
 
 def state(number: int, names: list[str]) -> dict:

@@ -11,13 +11,12 @@ import yaml
 
 from assets.recipe.coding.dates import first_day
 from assets.recipe.coding.dispute_matching import Dispute, Pair, matched_disputes
-from sim.utils.fast_yaml import LOADER
 
 SCENARIO = Path(__file__).resolve().parents[3] / "scenarios" / "real-timeline"
 """The folder of the real timeline, with `coding.yaml` and `record/`."""
 
 
-class PlainLoader(LOADER):
+class PlainLoader(yaml.CSafeLoader):
     """A loader that reads numbers, true, false and null as in YAML 1.2, and leaves dates, `on` and `NO` as strings."""
 
 

@@ -16,7 +16,6 @@ from sim.authoring.table_import.notes import NOTES_FILE, Notes, listed
 from sim.authoring.table_import.organisations import organisations_of
 from sim.scenario.errors import Diagnostic, ScenarioError
 from sim.scenario.reader.formats import FORMAT
-from sim.utils.fast_yaml import DUMPER
 from sim.utils.tables.reader import read_table
 from sim.utils.tables.table import Table
 
@@ -132,7 +131,7 @@ def _text(comments: list[str], data: dict[str, Any]) -> str:
     return (
         "\n".join(lines)
         + "\n"
-        + yaml.dump(data, Dumper=DUMPER, allow_unicode=True, sort_keys=False, default_flow_style=None, width=130)
+        + yaml.dump(data, Dumper=yaml.CSafeDumper, allow_unicode=True, sort_keys=False, default_flow_style=None, width=130)
     )
 
 

@@ -25,7 +25,7 @@ MOST_JOBS = 256
 def command(
     scenarios: Annotated[
         list[str],
-        typer.Argument(metavar="SCENARIO...", help="Scenarios by id, folder or file. Several are compared with the first."),
+        typer.Argument(metavar="SCENARIO", help="Scenarios by id, folder or file. Several are compared with the first."),
     ],
     runs: Annotated[int, typer.Option(min=1, max=MOST_RUNS, help="Number of runs per scenario.")] = 1000,
     seed: Annotated[int, typer.Option(min=0, max=LARGEST_SEED, help="Seed of the first run; run i uses seed + i.")] = 1,

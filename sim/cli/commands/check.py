@@ -17,7 +17,7 @@ GLANCE = 0.4
 
 
 def command(
-    files: Annotated[list[str], typer.Argument(metavar="SCENARIO...", help="Scenario ids, files or folders.")],
+    files: Annotated[list[str], typer.Argument(metavar="SCENARIO", help="Scenario ids, files or folders.")],
     overrides: Annotated[
         list[str] | None, typer.Option("--set", metavar="PATH=VALUE", help="Override a value before checking. Repeatable.")
     ] = None,

@@ -29,7 +29,7 @@ def command(
     worlds: Annotated[
         list[str],
         typer.Argument(
-            metavar="SCENARIO...",
+            metavar="SCENARIO",
             help="Scenarios by id, folder or file, or the folders of finished batches. All are compared with the first.",
         ),
     ],

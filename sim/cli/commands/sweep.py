@@ -29,7 +29,7 @@ class Design(enum.StrEnum):
 
 
 def command(
-    worlds: Annotated[list[str], typer.Argument(metavar="SCENARIO...", help="Scenarios by id, folder or file.")],
+    worlds: Annotated[list[str], typer.Argument(metavar="SCENARIO", help="Scenarios by id, folder or file.")],
     vary: Annotated[
         list[str] | None,
         typer.Option(

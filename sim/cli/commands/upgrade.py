@@ -12,7 +12,7 @@ def command(
     files: Annotated[list[str], typer.Argument(help="Scenario folders or files.")],
     dry_run: Annotated[bool, typer.Option("--dry-run", help="Show what would change, and change nothing.")] = False,
 ) -> int:
-    """Upgrade scenario files to the current format. Comments, layout, line ends, permissions and links are preserved."""
+    """Upgrade scenario files to the current format. Comments, layout, permissions and symbolic links are preserved."""
     from sim.authoring.upgrade import upgraded, write_all
     from sim.scenario.errors import ScenarioError
 

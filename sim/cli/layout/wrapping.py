@@ -1,14 +1,15 @@
-"""Break lines between words, measuring them in terminal columns."""
+"""Wrap messages for a terminal."""
 
 import re
+import textwrap
 import unicodedata
-from collections.abc import Iterator
 
-PHRASE = re.compile(r"( *)((?:`[^`]*`|article4 [a-z]|Default: (?=[^ ])| %|\[[-+\d.,]+, (?=[-+\d])|[^ ])+)")
-"""A gap, and then what is best read on one line: a word, a code span, a command, a default, a percentage or an interval."""
-WORD = re.compile(r"( *)([^ ]+)")
-JOINT = re.compile(r"(?<=[/\\_,=])(?!\d)|(?<=[a-z]\.)(?=[A-Za-z])|(?=#)")
-"""Where a path or an identifier may be broken if it is longer than a whole line."""
+PHRASE = re.compile(r"`[^`]*`|article4 [a-z]\S*|\S+ %|\[[-+\d.,]+, [-+\d]\S*")
+"""What is best read on one line: a code span, a command, a percentage or an interval."""
+GLUE = "\0"
+"""Stands for a space at which no line is broken. Escaped text never has it."""
+SEAM = "\v"
+"""Stands for the second column of a wide letter, since textwrap counts letters. A line may be broken there."""
 LABEL = re.compile(r" *(?:(?:\d{4}-\d\d-\d\d|#[\d-]+)  +|(?:[-*]|->|\d+\.) )")
 """A date, number or bullet at the start of a line, under which no text is put."""
 CARET = re.compile(r" +\^")
@@ -24,28 +25,20 @@ def columns(text: str) -> int:
 
 
 def wrap(text: str, width: int, hanging: int = 0) -> list[str]:
-    """Return one line as lines of at most `width` columns. The first keeps its indent; the others get `hanging` spaces."""
+    """Return one line as lines of at most `width` columns. The first keeps its indent; the others get `hanging` spaces.
+
+    A longer word, such as a path, stays whole, so that it can be copied.
+    """
     if columns(text) <= width:
         return [text]
     hanging = min(hanging, width // 2)
-    lines = [""]
-    for gap, piece in _pieces(text, width - hanging):
-        if not lines[-1] or columns(lines[-1] + gap + piece) <= width:
-            lines[-1] += gap + piece
-        else:
-            lines.append(" " * hanging + piece)
-    return lines
-
-
-def _pieces(text: str, room: int) -> Iterator[tuple[str, str]]:
-    """Yield the largest units of a text that fit in `room` columns, each with the spaces before it."""
-    for before, phrase in PHRASE.findall(text):
-        for gap, word in [(before, phrase)] if columns(phrase) <= room else WORD.findall(before + phrase):
-            parts = [word] if columns(word) <= room else JOINT.split(word)
-            # Single letters are the last resort, as for a script without spaces.
-            first, *rest = (piece for part in parts for piece in ([part] if columns(part) <= room else part))
-            yield gap, first
-            yield from (("", piece) for piece in rest)
+    text = PHRASE.sub(lambda phrase: phrase[0].replace(" ", GLUE) if len(phrase[0]) < width - hanging else phrase[0], text)
+    padded = "".join(letter + SEAM * (columns(letter) > 1) for letter in text)
+    room = width - (SEAM in padded)  # the seam at the end of a line is not counted
+    lines = textwrap.wrap(
+        padded, room, subsequent_indent=" " * hanging, replace_whitespace=False, break_long_words=False, break_on_hyphens=False
+    )
+    return [line.replace(GLUE, " ").replace(SEAM, "") for line in lines] or [""]
 
 
 def refill(text: str, width: int) -> str:

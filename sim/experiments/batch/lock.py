@@ -1,14 +1,15 @@
 """Keep two commands from using one result folder, unless both only read it. A lock is also released when its process exits."""
 
+import errno
 import os
+import sys
+import tempfile
 import time
 from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
 from sim.experiments.batch.errors import BatchError
-from sim.utils.atomic_files import NOT_OFFERED
-from sim.utils.file_locks import supports_locks, try_lock
 from sim.utils.input_files import running_command
 
 LOCK = ".article4-lock"
@@ -18,6 +19,33 @@ PAUSE = 0.01
 """Seconds between attempts. A reader that leaves excludes the others for a moment."""
 MOST_HELD = 100
 """Further folders of a command are only checked, because a process may have as few as 256 open files."""
+KERNEL_ENOTSUPP = 524
+"""An error number internal to Linux, which some cluster file systems pass on."""
+NOT_OFFERED = (errno.EINVAL, errno.ENOSYS, errno.ENOTSUP, errno.EOPNOTSUPP, errno.ENOLCK, errno.ENOTTY, KERNEL_ENOTSUPP)
+"""Error numbers that mean the file system has no locks."""
+
+if sys.platform == "win32":
+    import msvcrt
+
+    def try_lock(handle: int, _shared: bool = False, /) -> None:
+        """Lock an open file without waiting, always exclusively. Raises OSError if it is held or cannot be locked."""
+        msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
+else:
+    import fcntl
+
+    def try_lock(handle: int, shared: bool = False, /) -> None:
+        """Lock an open file without waiting. Raises OSError if it is held or cannot be locked."""
+        fcntl.flock(handle, (fcntl.LOCK_SH if shared else fcntl.LOCK_EX) | fcntl.LOCK_NB)
+
+
+def supports_locks(folder: Path) -> bool:
+    """Return whether this machine can create and lock a file in a folder."""
+    try:
+        with tempfile.TemporaryFile(dir=folder, prefix=".") as probe:
+            try_lock(probe.fileno())
+    except OSError:
+        return False
+    return True
 
 
 class Lock:

@@ -89,9 +89,21 @@ def read_summary(folder: Path) -> Data | None:
             summary |= _added_in_format_4(folder, summary)
         if "crisis_totals" in summary and "crisis_courses" not in summary:
             summary |= _added_in_format_5(folder, summary)
+        _add_empty_parts(summary)
         return summary | {"focus": summary.get("focus"), "names": display_names(summary, summary.get("names", {}))}
     except (KeyError, TypeError):
         raise damaged(folder / FINDINGS) from None
+
+
+def _add_empty_parts(summary: Data) -> None:
+    """Give an earlier summary the lists that came later. A figure that was never counted stays absent."""
+    for key in ("measures", "endings", "questions", "reliability"):
+        summary.setdefault(key, [])
+    summary.setdefault("flags", {})
+    for course in summary.get("crisis_courses", ()):
+        course.setdefault("absences", {})
+    if skipped := summary.get("variant", {}).get("skipped"):  # format 7
+        summary.setdefault("warnings", skipped)
 
 
 def _added_in_format_4(folder: Path, summary: Data) -> Data:

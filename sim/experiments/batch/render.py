@@ -133,7 +133,7 @@ def _reliability(summary: Data) -> Block:
             f"{entry['invoked'] / runs:,.1f}",
             with_interval(entry["honoured"]),
         )
-        for entry in summary.get("reliability", [])
+        for entry in summary["reliability"]
     ]
     note = (
         "Requests for help per run that a charter admitted (invoked), and the share that received material aid or "
@@ -240,14 +240,14 @@ def unmet_conditions(summary: Data) -> str:
 
 
 def endings_of(summary: Data) -> Block:
-    """Return the table of the scenario's named endings. Results of earlier releases have none."""
-    rows = [(entry["meaning"], _valued(entry), entry["name"]) for entry in summary.get("endings", ())]
+    """Return the table of the scenario's named endings."""
+    rows = [(entry["meaning"], _valued(entry), entry["name"]) for entry in summary["endings"]]
     note = "The share of runs with each of the scenario's `endings`: the first whose condition holds on the last day."
     return Block("Endings", note + _about_ignorance(summary), ("ending", "share of runs", "id"), rows, texts=(0, 2))
 
 
 def _questions(summary: Data) -> Block:
-    entries = sorted(summary.get("questions", ()), key=lambda entry: entry["name"] not in own_ids(summary))
+    entries = sorted(summary["questions"], key=lambda entry: entry["name"] not in own_ids(summary))
     rows = [(entry["meaning"], _valued(entry), entry["name"]) for entry in entries]
     note = "The share of runs in which each of the scenario's `questions` holds."
     return Block("Questions", note + _about_ignorance(summary), ("question", "share of runs", "id"), rows, texts=(0, 2))

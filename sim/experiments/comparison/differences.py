@@ -212,7 +212,7 @@ def _questions(
 
 def _comparable_endings(first: Mapping[str, Any], second: Mapping[str, Any]) -> dict[str, str]:
     """Return the titles, by id, of all endings in two summaries, or nothing if they share none and so tell different stories."""
-    before, after = ({entry["name"]: entry["meaning"] for entry in summary.get("endings", ())} for summary in (first, second))
+    before, after = ({entry["name"]: entry["meaning"] for entry in summary["endings"]} for summary in (first, second))
     return before | after | before if before.keys() & after.keys() else {}
 
 

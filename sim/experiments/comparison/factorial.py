@@ -1,6 +1,5 @@
 """A 2x2 factorial comparison: the main effects of two changes and their interaction."""
 
-import json
 from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -11,6 +10,7 @@ import polars as pl
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.layout import FINDINGS
 from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
+from sim.experiments.batch.metadata_reader import damaged, read_summary
 from sim.experiments.batch.parquet import column_names, read_table
 from sim.experiments.batch.statistics import STATISTICS
 from sim.experiments.comparison.differences import DerivedOutcomes
@@ -48,10 +48,12 @@ def effects(batches: Mapping[str, Path], derived: DerivedOutcomes, unlike: Colle
     folders = [*batches.values()]
     files = [folder / "runs.parquet" for folder in folders]
     outcomes = [(statistic.name, statistic.name, statistic.unit) for statistic in STATISTICS]
-    summary = json.loads((folders[0] / FINDINGS).read_text(encoding="utf-8"))
+    summary = read_summary(folders[0])
+    if summary is None:
+        raise damaged(folders[0] / FINDINGS)
     outcomes += [(COLUMN + entry["name"], entry["name"], entry["unit"]) for entry in summary["measures"]]
-    outcomes += [(f"{ENDING}_{entry['name']}",) * 2 + ("share",) for entry in summary.get("endings", ())]
-    outcomes += [(QUESTION + entry["name"],) * 2 + ("share",) for entry in summary.get("questions", ())]
+    outcomes += [(f"{ENDING}_{entry['name']}",) * 2 + ("share",) for entry in summary["endings"]]
+    outcomes += [(QUESTION + entry["name"],) * 2 + ("share",) for entry in summary["questions"]]
     known = set.intersection(*(set(column_names(file)) for file in files)).difference(unlike)
     frames = [read_table(file, columns=["seed", *(c for c, _, _ in outcomes if c in known)]) for file in files]
     if any(not frame["seed"].equals(frames[0]["seed"]) for frame in frames[1:]):

@@ -47,8 +47,8 @@ def outcomes_of_batch(summary: Mapping[str, Any], columns: Iterable[str], scenar
     """Yield the outcomes in a finished batch's table of runs, which may come from another release and lack its scenario."""
     yield from (NamedOutcome(one["name"], STATISTIC, one["name"], one["meaning"]) for one in summary["statistics"])
     yield from (_measure(one["name"], one["meaning"], one.get("given"), scenario) for one in summary["measures"])
-    yield from (_question(one["name"], one["meaning"], scenario) for one in summary.get("questions", ()))
-    yield from (_ending(one["name"], one["meaning"], scenario) for one in summary.get("endings", ()))
+    yield from (_question(one["name"], one["meaning"], scenario) for one in summary["questions"])
+    yield from (_ending(one["name"], one["meaning"], scenario) for one in summary["endings"])
     states = (column.removeprefix(MEMBER) for column in columns if column.startswith(MEMBER))
     yield from (_membership(state, summary["names"]["states"].get(state, state)) for state in states)
 

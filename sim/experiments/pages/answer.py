@@ -31,7 +31,7 @@ class Flags:
     """The flags of one page. Each is embedded once, as a picture in which no script can run."""
 
     def __init__(self, summaries: Iterable[Mapping[str, Any]] = ()) -> None:
-        self._own = {state: flag for summary in summaries for state, flag in summary.get("flags", {}).items()}
+        self._own = {state: flag for summary in summaries for state, flag in summary["flags"].items()}
         self._used: dict[str, int] = {}
 
     def of(self, state: str) -> str:

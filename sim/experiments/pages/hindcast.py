@@ -15,7 +15,7 @@ from sim.utils.atomic_files import rewrite_file, write_atomically
 from sim.utils.input_files import note_input
 from sim.utils.intervals import Estimate
 from sim.utils.own_files import write_output
-from sim.utils.text_layout import decode, encode_like
+from sim.utils.text_layout import decode, with_unix_line_ends
 
 BEGIN, END = "<!-- hindcast: what follows is written by `article4 hindcast --page` -->", "<!-- hindcast: end -->"
 PICTURE = "hindcast.svg"
@@ -30,7 +30,7 @@ def write_page(page: Path, headline: str, blocks: Sequence[Block], panels: Seque
     """
     original = page.read_bytes() if page.exists() else f"{BEGIN}\n{END}\n".encode()
     try:
-        text = decode(original)
+        text = with_unix_line_ends(decode(original))
     except UnicodeDecodeError:
         raise BatchError(f"{page} is not UTF-8: save the file as UTF-8") from None
     before, begin, rest = text.partition(BEGIN)
@@ -39,7 +39,7 @@ def write_page(page: Path, headline: str, blocks: Sequence[Block], panels: Seque
         raise BatchError(f"{page} has no hindcast markers: add these two lines where the hindcast should go\n{BEGIN}\n{END}")
     tables = as_markdown(blocks, headline).partition("\n")[2].replace("\n## ", "\n### ")
     told = f"\n\n{headline}\n\n![Reliability of the forecasts]({PICTURE})\n{tables}\n"
-    rewrite_file(page, encode_like(original, f"{before}{BEGIN}{told}{END}{after}"))
+    rewrite_file(page, f"{before}{BEGIN}{told}{END}{after}".encode())
     note_input(page)  # no other output may replace it
     write_output(page.parent / PICTURE, picture(panels).encode(), "hindcast")
 

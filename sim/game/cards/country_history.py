@@ -40,7 +40,7 @@ class Past(NamedTuple):
     left: bool = False
     """Whether it has left that alliance, and is not back."""
     fight: str = ""
-    """The status of a current or recent fight at home (`sim.rules.vocab.cards.FIGHTS`), or ""."""
+    """The status of a current or recent fight at home: "on", "lost" or "held", or else ""."""
     lost: bool = False
     """Whether it has given up land or power in a fight."""
     sent: frozenset[str] = frozenset()

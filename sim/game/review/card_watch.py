@@ -43,7 +43,7 @@ class CardWatch:
 
     def __post_init__(self) -> None:
         """Split the guard."""
-        self.unmet = {one: self.card.model_copy(update={"when": one, "past": None}) for one in split_condition(self.card.guard)}
+        self.unmet = {one: self.card.model_copy(update={"when": one}) for one in split_condition(self.card.guard)}
 
     def observe(self, cabinet: Cabinet) -> None:
         """Note today's obstacles, if this is a day on which the card could come. The game is not changed."""

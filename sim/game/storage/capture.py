@@ -22,8 +22,8 @@ from sim.game.core.setup import GameStart
 from sim.game.core.standings import Standings
 from sim.game.session import Game
 from sim.game.storage.contents import MOST_CHECKPOINTS, REVISION, join_content
-from sim.game.storage.layout_migration import VOCABULARIES, layout_of
 from sim.game.storage.ledger_codec import encode_ledger
+from sim.game.storage.migration.layout import VOCABULARIES, layout_of
 from sim.game.storage.save_file import SaveError
 from sim.rules.compiler.sources import rules_digest
 from sim.rules.world.law import CLAUSE

@@ -29,12 +29,12 @@ from sim.game.storage.contents import (
     StoredStandings,
     split_content,
 )
-from sim.game.storage.format2 import derive_standings, load_released_goals
-from sim.game.storage.goal_migration import add_goals
-from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger
-from sim.game.storage.migration_ad70412 import MigrationAd70412
-from sim.game.storage.migration_before_meters import MigrationBeforeMeters
+from sim.game.storage.migration.ad70412 import MigrationAd70412
+from sim.game.storage.migration.before_meters import MigrationBeforeMeters
+from sim.game.storage.migration.format2 import derive_standings, load_released_goals
+from sim.game.storage.migration.goals import add_goals
+from sim.game.storage.migration.layout import LayoutMigration
 from sim.game.storage.save_header import Branch, Header, check_days
 from sim.game.storage.world_validation import WorldValidator
 from sim.rules.compiler.sources import rules_digest

@@ -3,11 +3,11 @@
 Validation is strict because saves are shared: a day beyond the span would be simulated, and a branch could be its own parent.
 """
 
-import re
 from datetime import date
 from itertools import pairwise
 from typing import Annotated, Any
 
+from packaging.version import Version
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
 
 from sim import __version__
@@ -19,8 +19,6 @@ Seconds = Annotated[float, Field(ge=0, lt=1e9, allow_inf_nan=False, strict=False
 Count = Annotated[int, Field(ge=0, lt=2**63)]
 LAST_NUMBER = 10**9
 """The highest save number. A save that uses it leaves no number for a later one."""
-STAGES = ("dev", "a", "b", "rc", "", "post")
-VERSION = re.compile(r"(\d{1,6}(?:\.\d{1,6}){0,3})(?:\.?(dev|a|b|rc|post)(\d{1,6}))?")
 
 
 class Part(BaseModel):
@@ -103,14 +101,7 @@ def check_days(header: Header, first: int, last: int) -> None:
 
 def is_newer(version: str) -> bool:
     """Return whether a version is newer than the installed one; False if it is not a valid version."""
-    there, here = _rank_version(version), _rank_version(__version__)
-    return there is not None and here is not None and there > here
-
-
-def _rank_version(version: str) -> tuple[int, ...] | None:
-    """Return a key that sorts versions, in which 0.3.0.dev0 precedes 0.3.0rc1 and 0.3.0; None for an invalid version."""
-    match = VERSION.fullmatch(version)
-    if match is None:
-        return None
-    release = [*map(int, match[1].split(".")), 0, 0, 0][:4]
-    return *release, STAGES.index(match[2] or ""), int(match[3] or 0)
+    try:
+        return Version(version) > Version(__version__)
+    except ValueError:
+        return False

@@ -14,8 +14,8 @@ from typing import NamedTuple
 from sim import __version__
 from sim.game.core.players import PERSON
 from sim.game.session import Game
-from sim.game.storage import format1
 from sim.game.storage.capture import Capture, capture
+from sim.game.storage.migration import format1
 from sim.game.storage.restore import restore
 from sim.game.storage.save_file import SaveError, parse, peek_number, read_bytes, read_header, write_save
 from sim.game.storage.save_header import LAST_NUMBER, Header, header_from, is_newer

@@ -1,10 +1,10 @@
 """A least-recently-used cache of rendered surfaces, limited by size in bytes."""
 
-from collections import OrderedDict
 from collections.abc import Callable, Hashable
 from functools import cache
 
 import pygame
+from cachetools import LRUCache
 
 USUAL, CURVES = 12 << 20, 4 << 20
 """Cache budgets in bytes at scale 1: for general surfaces, and for chart curves, which change every day.
@@ -19,39 +19,27 @@ class SurfaceCache:
     """Surfaces keyed by their content; `budget` is in bytes."""
 
     def __init__(self, budget: int = USUAL) -> None:
-        self.usual = self.budget = budget
-        self.held = 0
-        self.entries: OrderedDict[Hashable, pygame.Surface] = OrderedDict()
+        self.usual = budget
+        self.entries = _store(budget)
 
     def get(self, key: Hashable, draw: Callable[[], pygame.Surface]) -> pygame.Surface:
         """Return the surface for `key`, calling `draw` on a cache miss."""
-        found = self.entries.get(key)
-        if found is not None:
-            self.entries.move_to_end(key)
-            return found
-        surface = draw()
-        self.entries[key] = surface
-        self.held += size_of(surface)
-        self.shrink()
+        try:
+            return self.entries[key]
+        except KeyError:
+            pass
+        surface = self.entries[key] = draw()
         return surface
 
     def suit(self, density: float) -> None:
-        """Adjust the budget to `density`, in device pixels per logical pixel."""
+        """Adjust the budget to `density`, in device pixels per logical pixel. A new budget empties the cache."""
         budget = round(self.usual * min(MOST, max(1.0, density) ** 2))
-        if budget != self.budget:
-            self.budget = budget
-            self.shrink()
-
-    def shrink(self) -> None:
-        """Evict the least recently used surfaces until the rest fit the budget. The newest is never evicted."""
-        while self.held > self.budget and len(self.entries) > 1:
-            _, old = self.entries.popitem(last=False)
-            self.held -= size_of(old)
+        if budget != self.entries.maxsize:
+            self.entries = _store(budget)
 
     def clear(self) -> None:
         """Empty the cache, for example after a change of scale or palette."""
         self.entries.clear()
-        self.held = 0
 
 
 @cache
@@ -60,6 +48,6 @@ def shared_surface_caches() -> tuple[SurfaceCache, SurfaceCache]:
     return SurfaceCache(), SurfaceCache(CURVES)
 
 
-def size_of(surface: pygame.Surface) -> int:
-    """Return the size of a surface in bytes."""
-    return surface.get_pitch() * surface.get_height()
+def _store(budget: int) -> "LRUCache[Hashable, pygame.Surface]":
+    """Return an empty store. A surface that exceeds the budget, as a picture on a large screen may, counts as filling it."""
+    return LRUCache(budget, lambda surface: min(budget, surface.get_pitch() * surface.get_height()))

@@ -1,36 +1,17 @@
-"""Split text into graphemes (user-perceived letters), such as a base with accents, a flag or an emoji sequence.
-
-Full segmentation (Unicode Annex 29) needs tables that Python lacks. This subset covers what people type in names.
-"""
+"""Split text into graphemes (user-perceived letters), such as a base with accents, a flag or an emoji sequence."""
 
 import unicodedata
 
+import regex
+
 JOINER = "\u200d"
 """The zero-width joiner, used in emoji sequences and in Indic and Arabic scripts."""
-SHADES = range(0x1F3FB, 0x1F400)
-"""Emoji skin-tone modifiers."""
-REGIONS = range(0x1F1E6, 0x1F200)
-"""Regional indicators; a pair forms a flag."""
+GRAPHEME = regex.compile(r"\X")
 
 
 def split_graphemes(text: str) -> list[str]:
     """Split text into graphemes. Joining them gives the original text."""
-    found: list[str] = []
-    for character in text:
-        if found and belongs(character, found[-1]):
-            found[-1] += character
-        else:
-            found.append(character)
-    return found
-
-
-def belongs(character: str, before: str) -> bool:
-    """Return whether a character continues the preceding grapheme."""
-    if character == JOINER or before.endswith(JOINER):
-        return True
-    if ord(character) in REGIONS:
-        return len(before) == 1 and ord(before) in REGIONS
-    return ord(character) in SHADES or unicodedata.category(character) in ("Mn", "Me", "Mc")
+    return GRAPHEME.findall(text)
 
 
 def clean_line(text: str) -> str:

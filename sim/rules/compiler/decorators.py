@@ -20,9 +20,6 @@ Result = TypeVar("Result")
 PLAIN = os.environ.get("NUMBA_DISABLE_JIT", "0") not in ("", "0")
 """True if compiled functions run as plain Python."""
 
-USUAL = not PLAIN and os.environ.get("ARTICLE4_COMPILER", "") == "numba"
-"""True if the stock numba compiler is used (`sim.rules.compiler.numba_fallback`)."""
-
 if PLAIN:
     import numpy
 
@@ -53,21 +50,12 @@ class Entry(Rule):
         return self.compiled(*arguments)
 
 
-def as_is(function: Function) -> Function:
-    """Return a version of the function that Python can call directly: unchanged, or compiled by stock numba."""
-    if PLAIN:
-        return function
-    from sim.rules.compiler.numba_fallback import compiled
-
-    return compiled(function)  # type: ignore[return-value]
-
-
 def rule(function: Function) -> Function:
     """Mark a function to be compiled into every entry point that reaches it. In plain mode it is left unchanged.
 
     Only compiled functions can call it directly. Python uses `entry` or `call`.
     """
-    return as_is(function) if PLAIN or USUAL else Rule(function)  # type: ignore[return-value]
+    return function if PLAIN else Rule(function)  # type: ignore[return-value]
 
 
 def entry(function: Function) -> Function:
@@ -75,7 +63,7 @@ def entry(function: Function) -> Function:
 
     Its arguments must be annotated, because their types are not inferred at each call.
     """
-    return as_is(function) if PLAIN or USUAL else Entry(function)  # type: ignore[return-value]
+    return function if PLAIN else Entry(function)  # type: ignore[return-value]
 
 
 def rarely_called(a_rule: Function) -> Function:

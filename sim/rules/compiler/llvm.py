@@ -36,24 +36,28 @@ def processor() -> str:
     return hashlib.sha256("\0".join(parts).encode()).hexdigest()[:16]
 
 
-def target(any_processor: bool = False, is_optimised: bool = True) -> binding.TargetMachine:
-    """Return an LLVM target machine for this CPU, or for any CPU of its architecture."""
+def target(any_processor: bool = False, is_optimised: bool = True, is_whole: bool = True) -> binding.TargetMachine:
+    """Return an LLVM target machine for this CPU, or for any CPU of its architecture.
+
+    Code that is not a whole program calls other objects, which may lie beyond the reach of a short address.
+    """
     start()
+    is_short = HAS_SHORT_ADDRESSES and is_whole
     kind = binding.Target.from_triple(binding.get_process_triple())
     relocation = "static" if kind.name.startswith("x86") else "default"  # on x86, long addresses must be static to be loaded
     return kind.create_target_machine(
         cpu="" if any_processor else binding.get_host_cpu_name(),
         features="" if any_processor else binding.get_host_cpu_features().flatten(),
-        reloc="pic" if HAS_SHORT_ADDRESSES else relocation,
+        reloc="pic" if is_short else relocation,
         opt=2 if is_optimised else 0,
-        codemodel="small" if HAS_SHORT_ADDRESSES else "jitdefault",
+        codemodel="small" if is_short else "jitdefault",
         jit=True,
     )
 
 
-def translated(bitcode: bytes, any_processor: bool = False, is_optimised: bool = True) -> bytes:
+def translated(bitcode: bytes, any_processor: bool = False, is_optimised: bool = True, is_whole: bool = True) -> bytes:
     """Compile bitcode from any 64-bit machine to an object file for this CPU, or for any CPU of its architecture."""
-    machine = target(any_processor, is_optimised)
+    machine = target(any_processor, is_optimised, is_whole)
     module = binding.parse_bitcode(bitcode)
     module.triple = binding.get_process_triple()
     module.data_layout = str(machine.target_data)
@@ -84,9 +88,7 @@ def joined(modules: list[bytes]) -> binding.ModuleRef:
     return both
 
 
-def linked(
-    modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str] = (), level: int = 2
-) -> bytes:
+def linked(modules: list[bytes], called_by_python: set[str], apart: set[str], inlined: Collection[str] = ()) -> bytes:
     """Link bitcode modules into one program, optimise it for a generic CPU, and return its bitcode.
 
     Targeting a specific CPU gains nothing.
@@ -95,7 +97,6 @@ def linked(
         called_by_python: Symbols to export. All others become internal, so the optimiser may specialise or remove them.
         apart: Symbols of rarely called functions, which are not inlined.
         inlined: Symbols of functions that are inlined whatever their size.
-        level: LLVM's level of optimisation. Level 2 runs 2% faster than level 1, and takes two thirds longer to link.
     """
     program = joined(modules)
     for function in program.functions:
@@ -106,7 +107,7 @@ def linked(
                 function.add_function_attribute("cold")
             elif function.name in inlined:
                 function.add_function_attribute("alwaysinline")
-    options = binding.create_pipeline_tuning_options(speed_level=level)
+    options = binding.create_pipeline_tuning_options(speed_level=2)
     options.loop_vectorization = options.loop_interleaving = options.loop_unrolling = (
         False  # the model's loops branch on each row
     )

@@ -8,21 +8,11 @@ import numba
 import numpy as np
 from numba.core import cgutils, types
 from numba.core.typing.templates import AttributeTemplate
-from numba.extending import (
-    NativeValue,
-    infer_getattr,
-    lower_builtin,
-    lower_getattr_generic,
-    models,
-    register_model,
-    type_callable,
-    typeof_impl,
-    unbox,
-)
+from numba.extending import infer_getattr, lower_builtin, lower_getattr_generic, models, register_model, type_callable
 from numba.np.arrayobj import populate_array
 
 from sim.rules.compiler.row_views import reals_at
-from sim.rules.compiler.tables import LAYOUTS, WORDS_PER_TABLE, Tables
+from sim.rules.compiler.tables import LAYOUTS, WORDS_PER_TABLE
 
 
 @functools.cache
@@ -41,16 +31,6 @@ class FamilyType(types.Type):
 
 
 register_model(FamilyType)(models.OpaqueModel)
-typeof_impl.register(Tables)(lambda value, context: FamilyType(type(value).__name__))
-
-
-@unbox(FamilyType)
-def unbox_family(typ, obj, c):
-    """Convert the Python object to the address of its directory. Used when numba generates the call wrapper."""
-    address = c.pyapi.object_getattr_string(obj, "_address")
-    pointer = c.pyapi.long_as_voidptr(address)
-    c.pyapi.decref(address)
-    return NativeValue(pointer, is_error=cgutils.is_not_null(c.builder, c.pyapi.err_occurred()))
 
 
 @infer_getattr

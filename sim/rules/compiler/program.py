@@ -4,7 +4,7 @@ The linked program contains every entry point and its callees, inlined. It is sh
 batches and games run on it. Editing the model invalidates it. Calls then use separately compiled functions, of which only the
 edited ones are recompiled, until `use_linked_program` is called.
 
-Functions that only tests call are exported from a second program, because an exported function is not inlined into its caller.
+Functions that only tests call are always compiled separately, because an exported function is not inlined into its caller.
 With two hundred such exports a run took a tenth longer.
 """
 
@@ -28,8 +28,6 @@ from sim.rules.compiler.registry import RULES, Rule
 from sim.rules.compiler.sources import SHIPPED, rules_digest, source_bytes_digest
 from sim.utils.cache_dirs import read_checksummed, usable_folder, write_checksummed
 
-ASKED = "asked.program"
-"""File name, in the same folder, of the program with the functions that only tests call."""
 PROMOTIONS = {"b1": ("i8", "f8"), "i8": ("u8", "f8")}
 """The other parameter kinds that take each kind of argument.
 
@@ -118,10 +116,11 @@ class Pieces:
 
 def machine_code(piece: Form) -> bytes:
     """Return the object code of a single function, from the cache or newly generated."""
-    path = usable_folder("pieces") / f"{hashlib.sha256(piece.bitcode).hexdigest()[:32]}-{llvm.processor()}"
+    name = hashlib.sha256(b"long addresses" + piece.bitcode).hexdigest()[:32]  # 0.7.0 shares the cache, and has short ones
+    path = usable_folder("pieces") / f"{name}-{llvm.processor()}"
     code = read_checksummed(path)
     if code is None:
-        code = llvm.translated(piece.bitcode)
+        code = llvm.translated(piece.bitcode, is_whole=False)
         write_checksummed(path, code)
     return code
 
@@ -157,13 +156,6 @@ def linked_program() -> Whole | None:
 
 
 @functools.cache
-def questions() -> Whole | None:
-    """Return the shipped program of test-only functions, or None if it is missing or out of date."""
-    program = None if checks_indices() else read_program(SHIPPED.with_name(ASKED))
-    return None if program is None else Whole(program)
-
-
-@functools.cache
 def _pieces() -> Pieces:
     return Pieces()
 
@@ -172,12 +164,8 @@ def _pieces() -> Pieces:
 def call_wrapper(rule: Rule, arguments: tuple[str, ...]) -> CallWrapper:
     """Return a call wrapper for a function and argument kinds, from a linked program if possible."""
     with LOCK:
-        for find in (linked_program, questions):
-            program = find()
-            found = program and program.wrapper(rule, arguments)
-            if found:
-                return found
-        return _pieces().wrapper(rule, arguments)
+        program = linked_program()
+        return (program and program.wrapper(rule, arguments)) or _pieces().wrapper(rule, arguments)
 
 
 def link(wanted: Mapping[str, tuple[str, ...]], asked: Collection[str] = ()) -> Program:
@@ -190,28 +178,10 @@ def link(wanted: Mapping[str, tuple[str, ...]], asked: Collection[str] = ()) -> 
     roots = [form(rule, arguments) for rule, arguments in wanted.items()]
     pieces = [*reached(roots)]
     seldom = {piece.symbol for piece in pieces if RULES[piece.rule].is_seldom}
-    return _linked(pieces, {root.symbol for root in roots} | _symbols(pieces, asked), seldom, level=2)
-
-
-def link_test_program(wanted: Mapping[str, tuple[str, ...]], asked: Collection[str]) -> Program:
-    """Link a program that exports the functions reachable from `wanted` whose unqualified names are in `asked`.
-
-    Nothing is inlined: for occasional calls, fast code generation matters more than fast execution.
-    """
-    pieces = [*reached([form(rule, arguments) for rule, arguments in wanted.items()])]
-    return _linked(pieces, _symbols(pieces, asked), apart={piece.symbol for piece in pieces}, level=1)
-
-
-def _symbols(pieces: list[Form], asked: Collection[str]) -> set[str]:
-    """Return the symbols of the functions named in `asked` whose signatures Python can call."""
-    named = (piece for piece in pieces if piece.rule.rpartition(".")[2] in asked)
-    return {piece.symbol for piece in named if can_pass(piece.arguments, piece.returns)}
-
-
-def _linked(pieces: list[Form], called: set[str], apart: set[str], level: int) -> Program:
-    """Link `pieces` into a program that exports the symbols in `called` and does not inline those in `apart`."""
     inlined = {piece.symbol for piece in pieces if RULES[piece.rule].is_inlined}
-    bitcode = llvm.linked([piece.bitcode for piece in pieces], called, apart, inlined, level)
+    named = (piece for piece in pieces if piece.rule.rpartition(".")[2] in asked)
+    called = {root.symbol for root in roots} | {piece.symbol for piece in named if can_pass(piece.arguments, piece.returns)}
+    bitcode = llvm.linked([piece.bitcode for piece in pieces], called, seldom, inlined)
     doors = [[piece.rule, [*piece.arguments], piece.returns, piece.symbol] for piece in pieces if piece.symbol in called]
     return Program(rules_digest(), source_bytes_digest(), binding.llvm_version_info[0], doors, bitcode)
 

@@ -11,7 +11,7 @@ from contextlib import contextmanager, nullcontext, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from sim.rules.compiler.decorators import PLAIN, USUAL, Entry
+from sim.rules.compiler.decorators import PLAIN, Entry
 from sim.rules.compiler.digests import named
 from sim.rules.compiler.registry import RULES, Rule
 from sim.rules.compiler.sources import PACKAGE, rule_sources
@@ -35,9 +35,6 @@ NEW_OBJECTS = 50_000
 """Garbage collection threshold during compilation, in net allocations. Python's default is 700."""
 CALL = re.compile(r"\bcall\(\s*(?:\w+\.)*(\w+)")
 """Matches `call(function, ...)`, the way Python calls a compiled function that is not an entry point."""
-IS_SOURCE = (PACKAGE.parent / "pyproject.toml").is_file()
-TESTS = (PACKAGE.parent / "tests",) if IS_SOURCE else ()
-"""The test folder of a source checkout. Empty for an installed package, where such a folder belongs to another project."""
 RUN = ("sim.rules.engine.day.begin", "sim.rules.engine.day.simulate_until")
 """The entry points that a single run needs."""
 TABLES_ONLY = ("world", "setting")
@@ -77,8 +74,8 @@ def exported_signatures() -> dict[str, tuple[str, ...]]:
 
 
 def is_compiled() -> bool:
-    """Return True if no compilation is needed: in plain Python mode, in stock numba mode, or with an up-to-date program."""
-    if PLAIN or USUAL:
+    """Return True if no compilation is needed: in plain Python mode, or with an up-to-date program."""
+    if PLAIN:
         return True
     from sim.rules.compiler.program import find_program, linked_program
 
@@ -150,14 +147,6 @@ def compiled_program() -> "Program":
 
     ensure_ir_cached(entries())
     return program.link(exported_signatures(), asked_in(PACKAGE))
-
-
-def build_test_program() -> "Program":
-    """Build and return the program of functions that only tests call, compiling any whose IR is not cached."""
-    from sim.rules.compiler import program
-
-    ensure_ir_cached(entries())
-    return program.link_test_program(exported_signatures(), asked_in(*TESTS) - asked_in(PACKAGE))
 
 
 def asked_in(*folders: Path) -> set[str]:

@@ -27,10 +27,6 @@ ROLES = (
 )  # fmt: skip
 """The roles by which a card's `whom` is found in the world (`sim.game.cards.roles`)."""
 
-
-FIGHTS = ("on", "lost", "held")
-"""The status of a war or uprising in the player's country."""
-
 ASKED = "asked-"
 """Name prefix of cards that are not dealt, but appear when the engine opens a decision."""
 

@@ -4,7 +4,6 @@ The instructions are separate from the script's because cards are used only in g
 """
 
 from collections.abc import Iterator, Mapping, Sequence
-from functools import reduce
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -13,7 +12,7 @@ from sim.rules.script.opcodes import A_NUMBER, A_TRUTH
 from sim.rules.vocab.cards import ALLIANCE, ANSWERED, ASKED, BASE, CAPITAL, EDGE, LEADER, LEFT, ME, ROLES, WHOM, asked_kind
 from sim.scenario.bytecode.compile_script import to_diagnostic
 from sim.scenario.bytecode.expression_history import HISTORY
-from sim.scenario.bytecode.expressions import compile_condition, conjunction
+from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.errors import ScenarioError, did_you_mean, quote
 from sim.scenario.models.card_logic import card_conditions
 from sim.scenario.models.card_logic.card_events import needs_event
@@ -119,15 +118,15 @@ class Deck:
         self.lookup.history_calls = None
         return rows
 
-    def _put_guard(self, path: KeyPath, conditions: Sequence[tuple[KeyPath, str]]) -> int:
-        rows = reduce(conjunction, (self.compile_guard(text, (*path, *where)) for where, text in conditions))
+    def _put_guard(self, path: KeyPath, condition: str) -> int:
+        rows = self.compile_guard(condition, path)
         first = self._put(rows)
         self.placeholders[first] = [(line, row) for line, row in enumerate(rows, first) if row.op == HISTORY]
         return first
 
     def _compile(self, path: KeyPath, card: CardEntry) -> Iterator[tuple[Key, int]]:
-        for where, conditions in list_guards(card):
-            yield tuple(map(str, where)), self._put_guard((*path, *where), conditions)
+        for where, written_at, condition in list_guards(card):
+            yield tuple(map(str, where)), self._put_guard((*path, *written_at), condition)
         if card.trigger is not None:
             yield TRIGGER, self._put(self._condition(card.trigger, (*path, "when")))
         if isinstance(card.hazard, RateEntry):
@@ -179,21 +178,19 @@ def _list_outcomes(card: CardEntry) -> Iterator[tuple[KeyPath, OutcomeEntry]]:
                 yield ("answers", name, way), outcome
 
 
-def list_guards(card: CardEntry) -> Iterator[tuple[KeyPath, list[tuple[KeyPath, str]]]]:
-    """Yield the path of each part of a card that has conditions, and these with their paths within the part."""
-    yield from ((where, conditions) for where, part in card.list_guarded() if (conditions := part.list_conditions()))
-    for where, outcome in _list_outcomes(card):
-        if outcome.when is not None:
-            yield where, [(("if",), outcome.when)]
+def list_guards(card: CardEntry) -> Iterator[tuple[KeyPath, KeyPath, str]]:
+    """Yield the path of each part of a card that has a condition, the path of that condition, and its text."""
+    for where, part in (*card.list_guarded(), *_list_outcomes(card)):
+        if part.when is not None:
+            yield where, (*where, "if"), part.when
     if card.presumes is not None:
-        yield PRESUMES, [((), card.presumes)]
+        yield PRESUMES, PRESUMES, card.presumes
 
 
 def list_named_answers(card: CardEntry) -> Iterator[tuple[KeyPath, str, str]]:
     """Yield the path within a card, the other card and the answer for each answer that it follows or asks about."""
-    for where, conditions in list_guards(card):
-        for key, text in conditions:
-            yield from (((*where, *key), other, answer) for other, answer in card_conditions.ANSWERED.findall(text))
+    for _, path, condition in list_guards(card):
+        yield from ((path, other, answer) for other, answer in card_conditions.ANSWERED.findall(condition))
     if (follows := card.follows) is not None:
         yield from ((("after", "card"), follows.card, answer) for answer in follows.after)
 
@@ -251,8 +248,7 @@ def compile_cards(
             pairs = [(base.host, base.holder) for base in scenario.bases.values() if state in (base.host, base.holder)]
             other = next((one for pair in pairs for one in pair if one != state and one in scenario.states), other)
         whom = card.about if card.about in scenario.states else other if card.about or card.follows or asked_kind(name) else ""
-        # The ids in the lists of `past` are checked with the other references.
-        deck.lookup.missteps += [one for one in deck.compiled(name, card, whom).missteps if not _is_listed_in_past(one.path)]
+        deck.lookup.missteps += deck.compiled(name, card, whom).missteps
         check_names(card, path, deck.lookup)
         missteps += [*map(explain_whom, deck.lookup.missteps), *answers_unknown(card, path, every)]
         if name in scenario.cards:
@@ -266,10 +262,6 @@ def compile_cards(
                 missteps.append(ScriptError("unknown-town", (*path, "place"), message, hint))
     if missteps:
         raise ScenarioError(to_diagnostic(misstep, written) for misstep in missteps)
-
-
-def _is_listed_in_past(path: KeyPath) -> bool:
-    return path[-3:-2] == ("past",) and path[-2] in ("came", "sent", "stayed_away", "fallen", "stands")
 
 
 def explain_whom(misstep: ScriptError) -> ScriptError:

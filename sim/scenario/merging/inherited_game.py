@@ -187,7 +187,5 @@ def _narrow(card: dict[str, Any], changed: dict[str, Any], bookmarks: set[str], 
 
 def _awaited(card: dict[str, Any]) -> set[str]:
     """Return the cards that a card follows or needs an answer to."""
-    follows, past = card.get("after"), card.get("past")
-    answered = past.get("answered") if isinstance(past, dict) else None
-    awaited = {other for other, _ in ANSWERED.findall(str(card.get("if")))} | {*(answered if isinstance(answered, dict) else ())}
+    follows, awaited = card.get("after"), {other for other, _ in ANSWERED.findall(str(card.get("if")))}
     return awaited | ({str(follows.get("card"))} if isinstance(follows, dict) else set())

@@ -27,7 +27,6 @@ from sim.scenario.reader.discovery import find
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import OWN_KEYS, MergedSource
 from sim.utils.escaping import for_terminal
-from sim.utils.fast_yaml import DUMPER
 from sim.utils.gc_control import gc_paused
 
 MERGED_AWAY = tuple(key for key in OWN_KEYS if key not in ("format", "id", "title", "watch"))
@@ -159,7 +158,7 @@ def _as_yaml(data: Any) -> str:
     steps: list[yaml.Event] = [events.StreamStartEvent(), events.DocumentStartEvent(explicit=False)]
     _add_events(data, steps)
     steps += (events.DocumentEndEvent(explicit=False), events.StreamEndEvent())
-    return yaml.emit(steps, Dumper=DUMPER, allow_unicode=True, width=120)
+    return yaml.emit(steps, Dumper=yaml.CSafeDumper, allow_unicode=True, width=120)
 
 
 def _add_events(node: Any, steps: list[yaml.Event]) -> None:

@@ -7,8 +7,6 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from sim.utils.fast_yaml import LOADER
-
 _COMMENT = re.compile(r"#(?:[^\n]*\S)?")
 
 
@@ -29,7 +27,7 @@ class ParsedText:
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self.root: Any = yaml.compose(text, Loader=LOADER)
+        self.root: Any = yaml.compose(text, Loader=yaml.CSafeLoader)
         self.anchors: dict[str, Anchor] = {}
         """The anchors by name, in source order."""
         if "&" in text:
@@ -56,7 +54,7 @@ class ParsedText:
     @cached_property
     def tokens(self) -> list[Any]:
         """The scanner's tokens."""
-        return list(yaml.scan(self.text, Loader=LOADER))
+        return list(yaml.scan(self.text, Loader=yaml.CSafeLoader))
 
     @cached_property
     def comments(self) -> dict[int, str]:

@@ -1,7 +1,7 @@
 """In-place text edits that preserve the rest of a file byte for byte, and the comments in what they replace."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -94,6 +94,18 @@ def delete_pair(text: str, mapping: yaml.MappingNode, index: int) -> Edit:
         if not text[line_start(text, begin) : begin].strip() and end == line_end(text, end):
             begin, end = line_start(text, begin), end + 1
     return Edit(begin, text[begin:end], "")
+
+
+def delete_pairs(text: str, mapping: yaml.MappingNode, indices: Set[int]) -> list[Edit]:
+    """Return edits that delete several pairs of a mapping, and do not overlap. A mapping without others becomes `{}`."""
+    begin = mapping.value[0][0].start_mark.index
+    first_kept = min(set(range(len(mapping.value))) - indices, default=None)
+    if first_kept is None:
+        return [Edit(begin, text[begin : end_of(mapping.value[-1][1])], "" if mapping.flow_style else "{}")]
+    if mapping.flow_style and first_kept:
+        leading = Edit(begin, text[begin : mapping.value[first_kept][0].start_mark.index], "")
+        return [leading, *(delete_pair(text, mapping, index) for index in indices if index > first_kept)]
+    return [delete_pair(text, mapping, index) for index in indices]
 
 
 def delete_item(text: str, sequence: yaml.SequenceNode, index: int) -> Edit:

@@ -14,7 +14,7 @@ from sim.scenario.migration.aliases import Aliases
 from sim.scenario.migration.parsed_text import ParsedText
 from sim.scenario.migration.rewrite_keys import rewrite_keys
 from sim.scenario.migration.rewriting import Edit, Files, apply_keeping_comments, insert_pair
-from sim.scenario.migration.upgrade_keys import Inherited, look_up_in
+from sim.scenario.migration.upgrade_keys import Inherited, find_former_removals, look_up_in
 from sim.scenario.migration.upgrade_law import check_charters, law_by_cases, old_law
 from sim.scenario.migration.upgrade_paths import paths_by_cases
 from sim.scenario.reader.document import Document, FileDocument
@@ -159,6 +159,11 @@ def _law_by_cases(files: Files) -> Iterable[tuple[Path, Edit]]:
 def _one_word_for_each_thing(files: Files) -> Iterable[tuple[Path, Edit]]:
     """Migrate format 2 or 3 to 4."""
     main = files.documents[files.main].data
+    for text in find_former_removals(main):
+        remedy = "write `past: null` there instead" if text.endswith(".past") else "delete it, since that key has no effect"
+        path = ("remove", main["remove"].index(text))
+        fault = files.documents[files.main].fault("unknown-format", path, "the upgrade cannot convert this path", remedy)
+        raise ScenarioError([fault])
     is_old = main["format"] < FIRST_WITH_NEW_KEYS
     inherited = look_up_in(files.parents, main.get("replace"))
     if is_old and _would_be_measured(files, inherited):

@@ -5,16 +5,19 @@ The loader applies these changes to the data, and `article4 upgrade` applies the
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
+from functools import reduce
 from typing import Any, NamedTuple
 
-from sim.scenario.migration.upgrade_past import GUARDED, combine_guards, has_history
+from sim.scenario.migration.upgrade_past import combine_guards, has_history
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.formats import FORMAT, FORMATS_WITH_NEW_KEYS, FORMATS_WITH_OLD_KEYS
 from sim.scenario.reader.merged_source import MergedSource
-from sim.scenario.reader.renamed_keys import KINDS, REUSED, ROOT, follow_path, rename_path, walk
+from sim.scenario.reader.renamed_keys import GUARDED, KINDS, REUSED, ROOT, follow_path, rename_path, walk
 
 Inherited = Callable[[KeyPath], Any]
 """Returns what a scenario inherits at a path, or None."""
+FLAMES = {1: "easy", 2: "middling", 3: "hard"}
+"""The name of each difficulty that was a number."""
 
 
 class KeyChange(NamedTuple):
@@ -42,6 +45,12 @@ def find_changes(data: Any, kind: str, is_old: bool, inherited: Inherited = lamb
         if is_old and name == "CardEntry" and "once" not in entry and "answers" in entry and inherited(path) is None:
             if not entry.keys() & {"comes", "at"}:  # a date comes only once
                 yield KeyChange(path, entry, None, "once", False)
+        yield from (KeyChange(path, entry, key, None) for key in KINDS[name].dropped if key in entry)
+        for key in ("heat", "difficulty") if name == "BookmarkEntry" else ():
+            if type(entry.get(key)) is int and entry[key] in FLAMES:
+                yield KeyChange(path, entry, key, key, FLAMES[entry[key]])
+        if name == "Propose" and entry.get("measure") is None and entry.keys() & {"matter", "instrument"}:
+            yield from _name_measure(path, entry)
         if renamed.keys().isdisjoint(entry):
             continue
         if "latitude" in renamed:
@@ -58,17 +67,32 @@ def find_changes(data: Any, kind: str, is_old: bool, inherited: Inherited = lamb
                 yield KeyChange(path, entry, old, renamed[old])
 
 
-def find_guard_changes(data: Any, kind: str, is_old: bool, inherited: Inherited, is_loading: bool = False) -> Iterator[KeyChange]:
-    """Yield the changes that move `past` into the guard beside it. The first four arguments are those of `find_changes`.
+def _name_measure(path: KeyPath, entry: dict[str, Any]) -> Iterator[KeyChange]:
+    """Turn a motion's `instrument` into `measure`. Its `matter` stays only if it is not the one that follows from that."""
+    from sim.rules.vocab import kinds  # deferred: reading a scenario does not otherwise need the rules or Pydantic
+    from sim.scenario.models.rungs import HELP, shorten
 
-    The schema still reads `past`, so with `is_loading` it moves only where it has to be merged with an inherited guard.
-    """
+    measure, matter = shorten(entry.get("instrument") or "statement"), entry.get("matter", "statement")
+    if "instrument" in entry:
+        yield KeyChange(path, entry, "instrument", "measure" if entry["instrument"] else None, measure)
+    is_implied = measure in HELP and matter == kinds.MATTERS[kinds.MATTER_OF[HELP.index(measure)]]
+    if is_implied and "matter" in entry:
+        yield KeyChange(path, entry, "matter", None)
+    elif not is_implied and "matter" not in entry:
+        yield KeyChange(path, entry, None, "matter", matter)
+
+
+def find_guard_changes(data: Any, kind: str, is_old: bool, inherited: Inherited = lambda path: None) -> Iterator[KeyChange]:
+    """Yield the changes that move `past` into the guard beside it. The arguments are those of `find_changes`."""
     for path, name, entry in walk(data, kind):
         if name not in GUARDED or not ("past" in entry or (is_old and "when" in entry)):
             continue
         parent = None if name == "VariantEntry" else inherited(path)  # a list is replaced whole
         parent = parent if isinstance(parent, dict) else {}
-        if parent.get("past") or not (has_history(parent.get("if")) or ("past" in entry and not is_loading)):
+        if "past" not in entry and not has_history(parent.get("if")):
+            continue
+        if not entry.get("past", True) and not has_history(parent.get("if")):  # saved games have an empty one on each card
+            yield KeyChange(path, entry, "past", None)
             continue
         keys = (key for key in entry if KINDS[name].renamed.get(key, key) == "if" and (is_old or (name, key) != REUSED))
         key = next(keys, None)
@@ -119,7 +143,8 @@ def apply_changes(changes: Iterable[KeyChange]) -> None:
 def upgrade_entry(data: Any, kind: str) -> Any:
     """Return a copy of a card or goal from a saved game of any version, with the current keys."""
     data = deepcopy(data)
-    apply_changes(change for change in find_changes(data, kind, True) if change.old is not None)
+    apply_changes(find_guard_changes(data, kind, True))
+    apply_changes(change for change in find_changes(data, kind, True) if change.new != "once")
     return data
 
 
@@ -136,29 +161,44 @@ def look_up_in(parents: Sequence[Mapping[str, Any]], replaced: Any) -> Inherited
     return inherited
 
 
+def find_former_removals(data: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the paths under `remove` that name a key which an upgraded parent no longer has."""
+    for text in data["remove"] if isinstance(data.get("remove"), list) else ():
+        *above, key = str(text).split(".")
+        kind = follow_path(tuple(above))[1]
+        if (kind in ("CardEntry", "AnswerEntry") and key == "past") or (kind in KINDS and key in KINDS[kind].dropped):
+            yield text
+
+
+def _remove_former_keys(data: dict[str, Any]) -> None:
+    """Take those paths out of `remove`. To remove `past` is to set it to null."""
+    for text in [*find_former_removals(data)]:
+        data["remove"].remove(text)
+        *above, key = text.split(".")
+        if key == "past":
+            reduce(lambda entry, part: entry.setdefault(part, {}), above, data).setdefault("past", None)
+
+
 def upgrade_source(own: MergedSource, parents: Sequence[Mapping[str, Any]]) -> None:
-    """Bring a scenario's own data to the current format in place. A file of that format is warned of old keys."""
+    """Bring a scenario's own data to the current format in place. A file of format 4 or later is warned of old keys."""
     number = own.data.get("format")
+    if number == FORMAT:
+        return
     is_old = number not in FORMATS_WITH_NEW_KEYS
+    _remove_former_keys(own.data)
     inherited = look_up_in(parents, own.data.get("replace"))
-    changes = list(find_changes(own.data, ROOT, is_old, inherited))
-    for path, _, old, new, value in () if is_old else changes:
-        if old and new:
-            remedy = f"write `{new}: {value}`" if value else f"write `{new}`"
+    guards = find_guard_changes({"cards": own.data.get("cards")}, ROOT, is_old, inherited)
+    changes = [*guards, *find_changes(own.data, ROOT, is_old, inherited)]
+    for path, holder, old, new, value in () if is_old else changes:
+        if old and new and (old != new or "past" in holder):
+            key, remedy = "past" if old == new else old, f"write `{new}: {value}`" if value else f"write `{new}`"
             own.warnings += (own.fault(
-                "renamed-key", (*path, old), f"`{old}` is an older key", f"{remedy}, or run `article4 upgrade`",
+                "renamed-key", (*path, key), f"`{key}` is an older key", f"{remedy}, or run `article4 upgrade`",
                 at_key=True, severity="warning",
             ),)  # fmt: skip
-    cards = {"cards": own.data.get("cards")}
-    guards = list(find_guard_changes(cards, ROOT, is_old, inherited))
-    for path, _, _, new, value in () if is_old else guards:
-        if new:
-            own.warnings += (own.fault(
-                "renamed-key", (*path, "past"), "`past` is an older key", f"write `if: {value}`, or run `article4 upgrade`",
-                at_key=True, severity="warning",
-            ),)  # fmt: skip
-    if guards:
-        changes = [*find_guard_changes(cards, ROOT, is_old, inherited, is_loading=True), *changes]
+    if dropped := next((one for one in changes if one.old in KINDS["SeatStart"].dropped), None):
+        message, remedy = f"a seat's `{dropped.old}` has no effect", "remove it, or run `article4 upgrade`"
+        own.warnings += (own.fault("stray-key", (*dropped.path, str(dropped.old)), message, remedy, severity="warning"),)
     for path, old, new in list(find_old_paths(own.data, is_old)):
         own.value(path[:-1])[path[-1]] = own.value(path).replace(old, new, 1)
     renamed: dict[KeyPath, str] = {(*change.path, change.old): change.new for change in changes if change.old and change.new}

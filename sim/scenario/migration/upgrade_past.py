@@ -4,19 +4,28 @@ A file that changes an inherited card replaces each of the two by itself. Where 
 file leaves alone is therefore carried over.
 """
 
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from typing import Any
 
-from sim.scenario.models.card_logic.card_conditions import (
-    find_past_key,
-    join_conditions,
-    split_condition,
-    translate_past,
-    without_brackets,
-)
+from sim.scenario.models.card_logic.card_conditions import ANSWERED, FIGHTS, join_conditions, split_condition, without_brackets
 
-GUARDED = ("CardEntry", "AnswerEntry", "VariantEntry")
-"""The kinds of mapping that can have `past`."""
+_SWITCHES = {
+    "member": "in_alliance(me)",
+    "left": "left_alliance(me)",
+    "called": "asked_for_troops(me)",
+    "refused": "denied_troops(me)",
+    "guests": "hosts_allies(me)",
+    "lost": "defeated(me)",
+}
+_LISTS = {
+    "came": "troops_came({}, me)",
+    "sent": "troops_came(me, {})",
+    "stayed_away": "(asked_for_troops(me) and not troops_came({}, me))",
+    "fallen": "place_lost({})",
+    "stands": "not place_lost({})",
+}
+_DEAD = "deaths(me) >= {}"
 
 
 def has_history(guard: Any) -> bool:
@@ -32,9 +41,7 @@ def combine_guards(entry: Mapping[str, Any], key: str | None, inherited: Any) ->
         key: The key of its condition, if it has one.
         inherited: The `if` that it inherits, if any.
     """
-    from sim.scenario.models.card_logic.card_guards import (
-        PastEntry,  # deferred: reading a scenario does not otherwise need Pydantic
-    )
+    from sim.scenario.migration.past_schema import PastEntry  # deferred: reading a scenario does not otherwise need Pydantic
 
     past, own = entry.get("past", {}), entry.get(key or "")
     try:
@@ -48,5 +55,33 @@ def combine_guards(entry: Mapping[str, Any], key: str | None, inherited: Any) ->
     if past is not None:
         replaced = {(), *((name,) for name in past), *(("answered", card) for card in past.get("answered", ()))}
         conditions += [part for part, source in parts.items() if source not in replaced]
-        conditions += [condition for _, condition in translate_past(past)]
+        conditions += translate_past(past)
     return without_brackets(join_conditions(*conditions)) or "true"
+
+
+def translate_past(past: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the condition of each requirement in a valid `past`."""
+    for key, value in past.items():
+        if key == "called" and value and past.get("stayed_away"):
+            continue  # that says it too
+        if key in _SWITCHES and value is not None:
+            yield _SWITCHES[key] if value else f"not {_SWITCHES[key]}"
+        elif key in _LISTS:
+            yield from map(_LISTS[key].format, value)
+        elif key == "answered":
+            yield from (f"answered({card}, {answer})" for card, answer in value.items())
+        elif value:
+            yield FIGHTS[value] if key == "fight" else _DEAD.format(value)
+
+
+def find_past_key(condition: str) -> tuple[str, ...]:
+    """Return the key of `past` that `translate_past` turns into a condition, with the card for `answered`; () if none."""
+    if answered := ANSWERED.fullmatch(condition):
+        return "answered", answered[1]
+    if condition in FIGHTS.values():
+        return ("fight",)
+    for key, form in (_SWITCHES | _LISTS | {"dead": _DEAD}).items():
+        text = without_brackets(condition.removeprefix("not ") if key in _SWITCHES else condition)
+        if re.fullmatch(r"[\w-]+".join(map(re.escape, without_brackets(form).split("{}"))), text):
+            return (key,)
+    return ()

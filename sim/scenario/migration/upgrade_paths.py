@@ -17,7 +17,6 @@ from sim.scenario.migration.format1_law import OLD_KEYS, VOTE, full, in_a_word, 
 from sim.scenario.migration.parsed_text import ParsedText, end_of, nodes
 from sim.scenario.migration.rewriting import Edit, Files, delete_item
 from sim.scenario.migration.upgrade_law import CHANGES, OldLaw, is_old, restated
-from sim.utils.fast_yaml import LOADER
 
 PLAIN = re.compile(r"[\w.=/-]+")
 """Matches an override that never needs quotes."""
@@ -113,7 +112,7 @@ def upgrade_override(override: str, law: OldLaw, so_far: dict[str, dict[str, Any
         return None
     if len(parts) < 3 or (parts[0], parts[2]) != ("organisations", "charter"):
         return [override]
-    organisation, keys, data = parts[1], parts[3:], yaml.load(value, Loader=LOADER)
+    organisation, keys, data = parts[1], parts[3:], yaml.load(value, Loader=yaml.CSafeLoader)
     head, later = ".".join(parts[:3]), law.later(organisation)
     if not keys:
         return [f"{head}={flow(written(full(data, later)))}"] if is_old(data) else [override]

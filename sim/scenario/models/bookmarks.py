@@ -1,35 +1,18 @@
 """Schema of bookmarks (days on which a game can start), their seats and the seats' goals."""
 
 from datetime import date
-from typing import TYPE_CHECKING, Annotated, Any, Literal
+from typing import Annotated
 
-from pydantic import BeforeValidator, Field, model_validator
+from pydantic import Field, model_validator
 
-from sim.rules.vocab import cards as words
 from sim.scenario.models.common import Day, Identifier, Share, Strict
 from sim.scenario.models.crises import At
-from sim.scenario.models.objectives import DIFFICULTIES, Difficulty, GoalEntry, Level100
+from sim.scenario.models.objectives import DIFFICULTIES, Difficulty, GoalEntry
 from sim.scenario.models.pictures import SCENES, Scene
 from sim.scenario.models.short_text import Line, Said, Story, Title
 
-if TYPE_CHECKING:
-    Office = str
-else:
-    Office = Literal[words.OFFICES]
-
 ADDED_CRISIS = "added-crisis"
 """The id of the bookmark that a what-if has on the day of its author's crisis (`sim.game.core.added_crisis`)."""
-
-
-class Levels(Strict):
-    """The three meters of a country."""
-
-    threat: Level100 = Field(description="threat to the country, 0 to 100")
-    home: Level100 = Field(description="the government's domestic standing, 0 to 100")
-    trust: Level100 = Field(description="the allies' trust in the country, 0 to 100")
-
-
-MIDDLE = Levels(threat=50, home=50, trust=50)
 
 
 class AimEntry(GoalEntry):
@@ -58,29 +41,7 @@ class SeatStart(Strict):
     """A country that can be played from a bookmark."""
 
     line: Line = Field(alias="summary", description="description of the country on the selection screen")
-    office: Office = Field(
-        "minister",
-        description="has no effect: a country is shown by its leader's portrait",
-        json_schema_extra={"old": True},
-    )
-    begins: Levels = Field(
-        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"old": True}
-    )
-    drawn_to: Levels = Field(
-        MIDDLE, description="has no effect: the meters are readings of the world", json_schema_extra={"old": True}
-    )
-    treasury: Annotated[float, Field(ge=0, le=20)] = Field(
-        2.0, description="has no effect: money is the state's treasury", json_schema_extra={"old": True}
-    )
-    income: Annotated[float, Field(ge=0, le=5)] = Field(
-        1.0, description="has no effect: money is the state's treasury", json_schema_extra={"old": True}
-    )
     aims: Annotated[dict[Identifier, AimEntry], Field(min_length=1, max_length=7)] = Field(alias="goals")
-
-
-def _named(difficulty: Any) -> Any:
-    """Name a difficulty of formats 2 and 3, which was a number of flames."""
-    return DIFFICULTIES[difficulty - 1] if type(difficulty) is int and 1 <= difficulty <= len(DIFFICULTIES) else difficulty
 
 
 class BookmarkEntry(Strict):
@@ -105,7 +66,7 @@ class BookmarkEntry(Strict):
         None,
         description="the day from which history differs from what `briefing` assumes; `extends` sets it, and the game says so",
     )
-    difficulty: Annotated[Difficulty, BeforeValidator(_named)] = Field("middling", description="shown as one to three flames")
+    difficulty: Difficulty = Field("middling", description="shown as one to three flames")
     places: dict[str, At] = Field(default_factory=dict, description="card locations other than capitals and towns")
     more: bool = Field(True, alias="generic_cards", description="whether the game adds generic cards that suit any state")
     more_share: Share = Field(

@@ -15,7 +15,7 @@ from pydantic import Field, ValidationInfo, field_validator, model_validator
 
 from sim.rules.vocab import cards as words
 from sim.scenario.models.bookmarks import BookmarkEntry
-from sim.scenario.models.card_logic.card_guards import After, FollowsEntry, FormerGuard, Guarded
+from sim.scenario.models.card_logic.card_guards import After, FollowsEntry, Guarded
 from sim.scenario.models.common import Day, Days, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.pictures import Illustration
@@ -158,7 +158,6 @@ class AnswerEntry(Strict, Guarded):
     fails: OutcomeEntry | None = Field(None, description="the outcome on failure; required if the answer can fail")
     later: Line | None = Field(None, description="consequences in later months, shown before the answer is chosen")
     promise: PromiseEntry | None = None
-    past: FormerGuard = None
     order: OrderEntry | None = Field(
         None, description="an order; the answer is available only while its decision is open or its initiative is lawful"
     )
@@ -234,7 +233,6 @@ class VariantEntry(WordsEntry, Guarded):
     """Alternative text that a card uses when a condition holds in the current game."""
 
     when: str | None = Field(None, alias="if", description="condition for using this wording")
-    past: FormerGuard = None
 
 
 class CardEntry(Strict, Guarded):
@@ -271,7 +269,6 @@ class CardEntry(Strict, Guarded):
     presumes: str | None = Field(
         None, description="what the texts take for granted; unlike `if`, it must still hold when an answer is given or resolves"
     )
-    past: FormerGuard = None
     opens: bool = Field(False, description="always dealt in the first month, or in the month of `since`")
     once: bool = Field(True, description="false allows it to be dealt again")
     cooldown: Days = Field(0, description="days before it may come again")
@@ -357,11 +354,9 @@ class CardEntry(Strict, Guarded):
     def _sound(self) -> "CardEntry":
         if self.leave.answer is not None and self.leave.answer not in self.answers:
             raise ValueError(f"`leave` names no answer of this card; it has {', '.join(self.answers)}")
-        if all(answer.past is not None for answer in self.answers.values()):
-            raise ValueError("every answer has a `past` condition: at least one must be available in every game")
         worth = {name: one.expected for name, one in self.answers.items()}
         for (name, one), (other, better) in permutations(self.answers.items(), 2):
-            if one.is_real or better.is_real or better.past is not None or better.when is not None:
+            if one.is_real or better.is_real or better.when is not None:
                 continue
             if all(map(ge, worth[other], worth[name])):
                 raise ValueError(f"answer {name} is dominated: {other} costs no more and is better in every respect")

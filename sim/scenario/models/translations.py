@@ -11,7 +11,6 @@ import yaml
 from sim.scenario.reader.cache import stored_on_disk
 from sim.scenario.reader.catalogues import built_in_catalogues
 from sim.scenario.reader.text_places import TextLayout, TextPlace, add_translations, collect_texts
-from sim.utils.fast_yaml import LOADER
 from sim.utils.input_warnings import warn_about_input
 from sim.utils.module_files import modules_in
 
@@ -57,7 +56,7 @@ class BuiltInTexts(NamedTuple):
 
         A file that is not one of `files` needs its type as `annotation`.
         """
-        data = yaml.load(file.read_text(encoding="utf-8"), LOADER)
+        data = yaml.load(file.read_text(encoding="utf-8"), yaml.CSafeLoader)
         catalogues = built_in_catalogues(self.name)
         places = find_texts(data, annotation or self.files[file])
         too_long = add_translations(places, catalogues)

@@ -1,7 +1,7 @@
 """The keys that format 4 renamed, and where each can stand.
 
-This one table serves loading, `article4 upgrade`, paths in options, source locations and the JSON Schema. It does not import the
-schema, which is slow to load; a test checks that the two agree.
+This one table serves loading, `article4 upgrade` and source locations. It does not import the schema, which is slow to load; a
+test checks that the two agree.
 """
 
 from collections.abc import Iterator, Mapping
@@ -20,6 +20,8 @@ class Kind(NamedTuple):
     below: Mapping[str, str] = {}
     rung: str = ""
     """The key whose value names a rung of the ladder."""
+    dropped: tuple[str, ...] = ()
+    """Former keys without a successor or an effect."""
 
 
 _GUARD_BESIDE_TRIGGER = {"requires": "if", "condition": "if"}
@@ -51,7 +53,7 @@ KINDS: dict[str, Kind] = {
     "OptionEntry": Kind(_GUARD, _EFFECTS),
     "Force": Kind(rung="kind"),
     "AskMandate": Kind({"instrument": "measure"}, rung="measure"),
-    "Propose": Kind(rung="instrument"),
+    "Propose": Kind(),
     "EndingEntry": Kind(_GUARD),
     "MeasureEntry": Kind({"when": "at", "given": "if"}),
     "ExpectEntry": Kind({"given": "if"}),
@@ -63,7 +65,10 @@ KINDS: dict[str, Kind] = {
         "line": "summary", "story": "briefing", "scene": "picture", "heat": "difficulty", "more": "generic_cards",
         "more_share": "generic_share",
     }, {"seats": "*SeatStart"}),
-    "SeatStart": Kind({"line": "summary", "aims": "goals"}, {"goals": "*AimEntry"}),
+    "SeatStart": Kind(
+        {"line": "summary", "aims": "goals"}, {"goals": "*AimEntry"},
+        dropped=("office", "begins", "drawn_to", "treasury", "income"),
+    ),
     "AimEntry": Kind(_GOAL),
     "ObjectiveEntry": Kind(_GOAL),
     "GenericGoal": Kind(_GOAL | {"when": "if"}),
@@ -81,13 +86,16 @@ KINDS: dict[str, Kind] = {
 }  # fmt: skip
 """The kinds by the name of their model."""
 
+GUARDED = ("CardEntry", "AnswerEntry", "VariantEntry")
+"""The kinds that had a second guard, `past`."""
 REUSED = ("CardEntry", "when")
 """The one former key that has another meaning in format 4: a card's guard then, and its trigger now."""
 
 
 def list_former_keys(key: str | int) -> list[str]:
     """Return the names that a key has had anywhere."""
-    return [old for kind in KINDS.values() for old, new in kind.renamed.items() if new == key]
+    former = [old for kind in KINDS.values() for old, new in kind.renamed.items() if new == key]
+    return [*former, "past"] if key == "if" else former
 
 
 def walk(node: Any, kind: str = ROOT, path: KeyPath = ()) -> Iterator[tuple[KeyPath, str, dict[str, Any]]]:
@@ -96,7 +104,7 @@ def walk(node: Any, kind: str = ROOT, path: KeyPath = ()) -> Iterator[tuple[KeyP
         for key, item in node.items() if type(node) is dict else enumerate(node) if type(node) is list else ():
             yield from walk(item, kind[1:], (*path, key))
     elif kind and type(node) is dict:
-        renamed, below, _ = KINDS[kind]
+        renamed, below, *_ = KINDS[kind]
         for key, item in node.items() if below else ():
             if inner := below.get(renamed.get(key, key)):
                 yield from walk(item, inner, (*path, key))

@@ -23,7 +23,6 @@ from sim.scenario.errors import ScenarioError, Source, SourceLocation
 from sim.scenario.reader.document import FileDocument, PackedDocument, pack
 from sim.scenario.reader.text_files import bytes_of, decoded, refuse_forbidden_characters, source_of
 from sim.scenario.reader.yaml_tree import Composer
-from sim.utils.fast_yaml import LOADER
 
 
 def read(path: str | os.PathLike[str]) -> FileDocument:
@@ -89,7 +88,7 @@ def _joined(escape: re.Match[str]) -> str:
 
 def _events(text: str) -> Iterator[Any]:
     """Yield the parser events of a text, like `yaml.parse` but in two thirds of the time."""
-    yield from iter(LOADER(text).get_event, None)
+    yield from iter(yaml.CSafeLoader(text).get_event, None)
 
 
 _STANDARD_TAGS = {f"tag:yaml.org,2002:{name}" for name in ("str", "int", "float", "bool", "null", "timestamp", "seq", "map")}

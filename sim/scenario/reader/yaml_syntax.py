@@ -65,7 +65,7 @@ SYNTAX_RULES = (
     _SyntaxRule("cannot start any token", "a text that begins with this character must be put in quotes"),
     _SyntaxRule("node content", "a value is missing here, or a bracket is closed that was never opened"),
 )
-"""The first matching rule applies. The patterns cover the messages of both libyaml and PyYAML's own parser."""
+"""The first matching rule applies. The patterns match the messages of libyaml."""
 
 
 def place_of(source: Source, mark: Any) -> SourceLocation:

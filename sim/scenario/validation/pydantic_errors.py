@@ -31,7 +31,7 @@ from sim.scenario.reader.document import IDENTIFIER, KeyPath
 from sim.scenario.reader.formats import FORMAT
 from sim.scenario.reader.languages import LANGUAGE_CODES
 from sim.scenario.reader.merged_source import MergedSource
-from sim.scenario.reader.renamed_keys import KINDS, follow_path
+from sim.scenario.reader.renamed_keys import GUARDED, KINDS, follow_path
 from sim.scenario.reader.text_files import MAX_FAULTS
 from sim.scenario.unmodelled import remedy_for_nuclear
 from sim.utils.command_lines import quote_word
@@ -200,12 +200,17 @@ def _fault(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
 
 def _unknown_key(written: MergedSource, path: KeyPath, meant: str | None) -> Diagnostic:
     """Return the error for an unknown key. `meant` is the missing key that it probably stands for."""
-    shape, kind = SCENARIO.at(path[:-1]), KINDS.get(follow_path(path[:-1])[1])
+    name = follow_path(path[:-1])[1]
+    shape, kind = SCENARIO.at(path[:-1]), KINDS.get(name)
     if kind is not None and (current := kind.renamed.get(str(path[-1]))) and current in written.value(path[:-1]):
         message = f"{quote(path[-1])} is an older name of {quote(current)}, which is given too"
         return written.fault("duplicate-key", path, message, f"write one `{current}`", at_key=True)
     known = (meant,) if meant else shape.key_names() if shape else ()
     suggestion = remedy_for_key(written, path, shape) or did_you_mean(path[-1], known)
+    if kind is not None and path[-1] in kind.renamed:
+        suggestion = f"that is an older name of `{kind.renamed[str(path[-1])]}`: run `article4 upgrade`"
+    elif kind is not None and (path[-1] in kind.dropped or (path[-1] == "past" and name in GUARDED)):
+        suggestion = "that is a key of an older format: run `article4 upgrade`"
     if suggestion is None:
         suggestion = f"{quote(meant)} is missing" if meant else f"it may have {list_briefly(known)}"
     noun = shape.noun() if shape else "this mapping"

@@ -21,8 +21,6 @@ ANY, KEY = "*", "<key>"
 """Pattern wildcards: any entry of a mapping or list, and the key of any entry."""
 
 STATES, ORGANISATIONS = ("states",), ("organisations",)
-PASTS = (("cards", ANY), ("cards", ANY, "variants", ANY), ("cards", ANY, "answers", ANY))
-"""The paths that may contain a `past` condition."""
 REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("focus",), ORGANISATIONS),
     (("play",), STATES),
@@ -81,7 +79,6 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("cards", ANY, "bookmark"), ("bookmarks",)),
     (("cards", ANY, "also", ANY), ("bookmarks",)),
     (("cards", ANY, "seats", ANY), STATES),
-    *(((*place, "past", key, ANY), STATES) for place in PASTS for key in ("came", "stayed_away", "sent")),
 )
 """The path pattern of each reference, with the sections in which its target must be a key."""
 
@@ -109,20 +106,6 @@ def reference_errors(written: MergedSource) -> list[Diagnostic]:
     if _is_sound(written, "states"):
         faults += pair_errors(written)
     faults += parameter_errors(written)
-    faults += place_errors(written, ways)
-    return faults
-
-
-def place_errors(written: MergedSource, ways: Ways) -> list[Diagnostic]:
-    """Return errors for locations that cards refer to but that are in no crisis of the scenario."""
-    known = {name for _, name in _named(ways, ("events", ANY, "crisis", "places", KEY))}
-    faults = []
-    for where in PASTS:
-        for key in ("fallen", "stands"):
-            for path, name in _named(ways, (*where, "past", key, ANY)):
-                if isinstance(name, str) and IDENTIFIER.fullmatch(name) and name not in known:
-                    message = f"{dotted(path)}: no crisis is fought over a place {quote(name)}"
-                    faults.append(written.fault("unknown-place", path, message, did_you_mean(name, known)))
     return faults
 
 

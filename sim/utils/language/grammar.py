@@ -186,10 +186,8 @@ def read_grammar(path: Path) -> Grammar:
     """
     import yaml  # English needs none of this
 
-    from sim.utils.fast_yaml import LOADER
-
     try:
-        return Grammar(yaml.load(path.read_bytes(), LOADER) or {})
+        return Grammar(yaml.load(path.read_bytes(), yaml.CSafeLoader) or {})
     except KeyError as error:
         raise GrammarError(f"a preposition lacks {error}") from error
     except (OSError, yaml.YAMLError, re.error, AttributeError, TypeError, ValueError) as error:

@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 import yaml
 
 from sim.scenario.reader.strict_yaml import read_text
-from sim.utils.fast_yaml import DUMPER
 
 DOCS = Path(__file__).resolve().parents[3] / "docs"
 PAGES = sorted(DOCS.glob("*.md"))
@@ -66,4 +65,4 @@ def world(steps: int = 10) -> Any:
 
 def as_text(data: Any) -> str:
     """Data as YAML."""
-    return yaml.dump(data, allow_unicode=True, sort_keys=False, Dumper=DUMPER)
+    return yaml.dump(data, allow_unicode=True, sort_keys=False, Dumper=yaml.CSafeDumper)

@@ -9,7 +9,6 @@ import yaml
 
 from sim.scenario.reader.discovery import scenario_folder
 from sim.scenario.reader.strict_yaml import read
-from sim.utils.fast_yaml import DUMPER
 
 ROOT = Path(__file__).resolve().parents[3]
 VALUES: tuple[Any, ...] = (
@@ -112,4 +111,4 @@ def mutant(number: int, path: Path) -> str:
     luck = random.Random(number)
     if luck.random() < 0.5:
         return broken_text(path.read_text(encoding="utf-8"), luck)
-    return yaml.dump(broken_data(read(path).data, luck), allow_unicode=True, sort_keys=False, Dumper=DUMPER)
+    return yaml.dump(broken_data(read(path).data, luck), allow_unicode=True, sort_keys=False, Dumper=yaml.CSafeDumper)

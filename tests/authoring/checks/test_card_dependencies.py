@@ -33,18 +33,18 @@ def follows(name):
 
 
 CASES = {
-    "its own answer": ({"a": card(past=needs("a"))}, ["a.past.answered.a"]),
+    "its own answer": ({"a": card(past=needs("a"))}, ["a.if"]),
     "follows itself": ({"a": card(follows=follows("a"))}, ["a.follows.card"]),
-    "a cycle": ({"a": card(past=needs("b")), "b": card(follows=follows("a"))}, ["a.past.answered.b", "b.follows.card"]),
-    "another seat": ({"a": card(seats=["ALF"]), "b": card(past=needs("a"))}, ["b.past.answered.a"]),
+    "a cycle": ({"a": card(past=needs("b")), "b": card(follows=follows("a"))}, ["a.if", "b.follows.card"]),
+    "another seat": ({"a": card(seats=["ALF"]), "b": card(past=needs("a"))}, ["b.if"]),
     "one of two seats": ({"a": card(), "b": card(seats=["ALF", "BET"], past=needs("a"))}, []),
     "a chain": ({"a": card(past=needs("b", "left")), "b": card(follows=follows("c")), "c": card()}, []),
     "an answer on a repeat": ({"a": card(needs("a"))}, []),
     "an answer on a single card": (
         {"a": card(needs("a"), once=True), "b": card(follows=follows("a"))},
-        ["a.answers.mend.past.answered.a", "b.follows.card"],
+        ["a.answers.mend.if", "b.follows.card"],
     ),
-    "a wording": ({"a": card(once=True, variants=[{"past": needs("a"), "title": "Again"}])}, ["a.variants.0.past.answered.a"]),
+    "a wording": ({"a": card(once=True, variants=[{"past": needs("a"), "title": "Again"}])}, ["a.variants.0.if"]),
 }
 
 

@@ -12,7 +12,6 @@ from mutants import VALUES, sources
 
 from sim.authoring.checks.check import report_text
 from sim.scenario.reader.strict_yaml import read
-from sim.utils.fast_yaml import DUMPER
 
 pytestmark = pytest.mark.extended
 
@@ -52,14 +51,14 @@ def test_any_text_is_told_what_is_wrong_with_it(text):
 @given(SECTIONS, PLAIN)
 @settings(deadline=None, max_examples=150)
 def test_anything_in_the_place_of_a_section_is_told(section, value):
-    told(yaml.dump({**MINIMAL, section: value}, allow_unicode=True, sort_keys=False, Dumper=DUMPER))
+    told(yaml.dump({**MINIMAL, section: value}, allow_unicode=True, sort_keys=False, Dumper=yaml.CSafeDumper))
 
 
 @given(st.text(alphabet="()<>=!+-*/.,'\" \nandort0123456789efglsEYU_", max_size=60) | st.text(max_size=30))
 @settings(deadline=None, max_examples=150)
 def test_any_condition_is_told(condition):
     event = {"when": condition, "requires": condition, "do": [{"leader": {"state": "BET"}}]}
-    told(yaml.dump({**MINIMAL, "events": {"e": event}}, allow_unicode=True, Dumper=DUMPER))
+    told(yaml.dump({**MINIMAL, "events": {"e": event}}, allow_unicode=True, Dumper=yaml.CSafeDumper))
 
 
 def test_broken_files_keep_the_bounds_of_time_and_memory():

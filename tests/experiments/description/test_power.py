@@ -14,7 +14,6 @@ from sim.rules.vocab import kinds
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 from sim.scenario.models.charters import Vote
-from sim.utils.fast_yaml import DUMPER, LOADER
 
 BIG, ELECTED = ["USA", "RUS", "CHN", "GBR", "FRA"], [f"E{number:02}" for number in range(10)]
 
@@ -43,11 +42,11 @@ def start_with(states: tuple[str, ...], great: tuple[str, ...], votes: str, weig
                 "name": {"en": "The body"},
                 "kind": "alliance",
                 "members": {state: {"weight": weight} for state, weight in zip(states, weights, strict=True)},
-                "charter": {"votes": {"default": yaml.load(votes, LOADER)}},
+                "charter": {"votes": {"default": yaml.load(votes, yaml.CSafeLoader)}},
             }
         },
     }
-    return build(load_text(yaml.dump(world, sort_keys=False, Dumper=DUMPER)))
+    return build(load_text(yaml.dump(world, sort_keys=False, Dumper=yaml.CSafeDumper)))
 
 
 def powers(start):

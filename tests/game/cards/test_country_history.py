@@ -13,7 +13,7 @@ from sim.game.turns.questions import FIGHT, KINDS
 from sim.game.turns.table import Table
 from sim.rules.orders.card_actions import KIND
 from sim.rules.vocab.cards import LEFT
-from sim.scenario.models.card_logic.card_guards import PastEntry
+from sim.scenario.migration.upgrade_past import combine_guards
 
 NOBODY = Past(True, frozenset(), 0)
 
@@ -31,7 +31,8 @@ def called() -> Game:
 
 
 def holds(game, condition=None, **past):
-    card = game.cabinet.cards["names-of-the-dead"].model_copy(update={"when": condition, "past": PastEntry(**past)})
+    condition = condition or combine_guards({"past": past}, None, None)
+    card = game.cabinet.cards["names-of-the-dead"].model_copy(update={"when": condition})
     return game.cabinet.script.holds("names-of-the-dead", "", card=card)
 
 

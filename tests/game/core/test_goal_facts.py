@@ -158,7 +158,7 @@ def test_a_duty_that_ends_with_a_membership_is_no_wish_to_end_it(tmp_path, condi
 
 def test_chances_are_blind_to_the_script_and_follow_a_changed_world(tmp_path):
     game = started(tmp_path)
-    plain = game.cabinet.look_ahead(8).run()
+    plain = GoalOdds(Rollouts.of(game, "goals", None, branch=0), game.goals("POL"), 8).run()
     assert plain.chances() == {"lamp": 0.0, "late": 0.0}, "the event that lights the lamp is hidden"
     lit = game.space.fork()
     lit.world.variables["value"][0] = 1.0

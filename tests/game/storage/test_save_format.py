@@ -14,11 +14,11 @@ from sim.game.review.alternatives import play_on_from_deal
 from sim.game.session import Game, next_month
 from sim.game.storage import save_file, saves, world_validation
 from sim.game.storage.contents import Index, join_content, split_content
-from sim.game.storage.layout_migration import LayoutMigration
 from sim.game.storage.ledger_codec import decode_ledger, encode_ledger
+from sim.game.storage.migration.layout import LayoutMigration
 from sim.game.storage.save_file import SaveError
 from sim.rules.orders.order import Order
-from sim.rules.vocab import calendars, deals, kinds
+from sim.rules.vocab import calendars, deals, kinds, theatre
 from sim.rules.world.law import clause_name
 from sim.rules.world.tables.history import SPARE
 from sim.rules.world.tables.order import WORLD
@@ -223,6 +223,16 @@ def test_a_save_with_other_clause_numbers_keeps_what_governments_want_and_promis
     migration.convert(old, space)
     for rows in (space.world.promises, space.world.interests):
         assert clause_name(int(rows[0, 0]["subject"])) == "council.use_of_force.rule"
+
+
+def test_the_kind_of_crisis_that_an_old_offer_of_a_ceasefire_logged_is_not_taken_for_its_reason():
+    path = RELEASED / "7c13c6b" / "saves" / "mid-council.article4"
+    index, game = Index.model_validate(split_content(save_file.read_file(path)[1])[0]), saves.load(path)
+    migration = LayoutMigration(index, game.beginning.start, game.space.fork(), same_rules=False)
+    old = np.zeros(3, migration.stored["chronicle"].dtype)
+    old["kind"] = kinds.E_CEASEFIRE_OFFERED, kinds.E_CEASEFIRE_OFFERED, kinds.E_FIGHTS_ON
+    old["detail"] = 1, theatre.HAS_AIM, 1
+    assert migration.rows("chronicle", old.tobytes())["detail"].tolist() == [0, theatre.HAS_AIM, 1]
 
 
 @pytest.mark.parametrize("is_new", [False, True])

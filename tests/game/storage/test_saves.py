@@ -195,7 +195,7 @@ def test_a_game_beyond_the_limits_of_the_reader_is_not_written(game, tmp_path, m
         saves.load(path)
 
 
-@pytest.mark.parametrize("call", ["fsync", "replace"])
+@pytest.mark.parametrize("call", ["fsync", "rename"])
 def test_a_full_disk_loses_nothing(game, tmp_path, monkeypatch, call):
     path = saves.save(game, tmp_path / "one.article4")
     before = path.read_bytes()

@@ -83,7 +83,7 @@ def test_the_map_shows_the_detour_and_troops_on_their_route():
     assert [(one.title, one.is_open) for one in marks.passages] == [("The Panama Canal: closed", False)]
     assert course_of(routes["horn"], "SIB", "CUB") in {convoy.course for convoy in marks.convoys}
     planned = by_sea(Deployment("0-SIB", "", "", (93.0, 56.0), (-85.8, 11.4), -1.0), seen, "NIC")
-    assert (planned.icon, planned.branch[:-1]) == ("ship", course_of(routes["pacific"], "SIB", "NIC"))
+    assert (planned.icon, planned.course[:-1]) == ("ship", course_of(routes["pacific"], "SIB", "NIC"))
 
 
 def test_a_pacific_map_has_all_land_once_and_the_americas_in_the_east():

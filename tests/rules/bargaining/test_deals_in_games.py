@@ -66,6 +66,7 @@ def test_routine_business_follows_its_parameter(played, mode, is_tabled):
     assert game.space.world.dealings["tabled_on"].any() == is_tabled
 
 
+@pytest.mark.extended
 def test_a_scripted_promise_binds_and_can_be_read():
     play = Play(
         "  act: {at: 2000-01-02, do: [{deal: {from: ARD, to: BOR, give: money, money: 0.5, get: support, months: 3}}]}\n"

@@ -15,9 +15,9 @@ from rules.compiler.current import current_program, missing_exports
 
 from sim.rules.compiler import PLAIN, call, entry, rule
 from sim.rules.compiler.ffi import Reals, kind_of, kind_of_annotation
-from sim.rules.compiler.program import ASKED, SHIPPED, Whole, link, read_program
+from sim.rules.compiler.program import SHIPPED, Whole, link, read_program
 from sim.rules.compiler.sources import rule_sources
-from sim.rules.engine.compiling import TESTS, asked_in, entries
+from sim.rules.engine.compiling import asked_in, entries
 from sim.rules.engine.day import begin
 from sim.rules.engine.run import Run
 from sim.rules.vocab.arithmetic import exp, logistic, ratio
@@ -106,17 +106,17 @@ def test_an_argument_of_a_narrower_kind_needs_no_variant_of_its_own():
 
 @only_compiled
 @pytest.mark.release
-def test_the_shipped_programs_are_current():
+def test_the_shipped_program_is_current():
     remedy = "run `python -m sim.rules.engine.build_bitcode`"
     shipped = read_program(SHIPPED)
-    assert shipped is not None and read_program(SHIPPED.with_name(ASKED)) is not None, remedy
+    assert shipped is not None, remedy
     assert missing_exports(shipped) == [], remedy
 
 
 @only_compiled
 def test_no_test_keeps_a_rule_out_of_its_caller():
-    """Two hundred doors for tests made a run a tenth dearer: they are in a program of their own."""
-    asked = asked_in(*TESTS) - asked_in(PACKAGE)
+    """Two hundred doors for tests made a run a tenth dearer: they are compiled separately."""
+    asked = asked_in(PACKAGE.parent / "tests") - asked_in(PACKAGE)
     doors = {rule for rule, *_ in current_program().doors} - {entry.key for entry in entries()}
     assert [rule for rule in doors if rule.rpartition(".")[2] in asked] == []
 

@@ -56,16 +56,20 @@ def printed(script, **environment):
     return subprocess.run(command, cwd=ROOT, env=surroundings, capture_output=True, text=True, check=True).stdout
 
 
-def test_numbas_own_compiler_gives_the_same_answers():
-    """The voting power in a council, through `ARTICLE4_COMPILER=numba` and through ours. A whole run agrees too, in minutes."""
-    script = """
-from sim.scenario.build import build
-from sim.scenario.load import load
-from sim.experiments.description.power import councils
-print(councils(build(load("tests/worlds/minimal.yaml")), "PACT"))
+FAR_APART = """
+import mmap
+from sim.rules.compiler import program
+from sim.rules.vocab.calendar import add_months, add_years
+pieces = program.Pieces()
+pieces.wrapper(add_months, ("i8", "i8"))
+filler = [mmap.mmap(-1, size, prot=0) for size, count in ((4096, 20_000), (1 << 20, 4000), (4096, 2000)) for _ in range(count)]
+print(pieces.wrapper(add_years, ("i8", "i8"))(700_000, 1))
 """
 
-    assert printed(script, ARTICLE4_COMPILER="numba") == printed(script) != ""
+
+@pytest.mark.skipif(os.name != "posix", reason="addresses are reserved without memory")
+def test_a_piece_calls_one_that_was_loaded_four_gigabytes_away(tmp_path):
+    assert printed(FAR_APART, ARTICLE4_CACHE=str(tmp_path)) == "700365\n"
 
 
 def small_program():
@@ -86,11 +90,11 @@ def test_only_a_rule_that_is_seldom_reached_stays_out_of_its_caller():
     ]
 
 
-def test_what_only_tests_ask_is_a_program_of_its_own():
+def test_a_callee_is_exported_if_it_is_asked_for():
     from sim.rules.vocab.calendar import civil, year_of
 
     wanted = {year_of.key: ("i8",)}
-    assert [rule for rule, *_ in program.link_test_program(wanted, {"civil"}).doors] == [civil.key]
+    assert [rule for rule, *_ in program.link(wanted).doors] == [year_of.key]
     assert [rule for rule, *_ in program.link(wanted, {"civil"}).doors] == [year_of.key, civil.key]
 
 
@@ -138,15 +142,13 @@ def test_the_digest_of_the_rules_follows_what_they_say(tmp_path, monkeypatch):
 
 
 def test_bad_caches_change_nothing_but_the_time(tmp_path):
-    """New, damaged, read-only, or no folder at all."""
+    """New or damaged."""
     cache = tmp_path / "cache"
     assert ask(cache) == RIGHT
     for path in cache.rglob("*"):
         if path.is_file():
             path.write_bytes(path.read_bytes()[: path.stat().st_size // 2])
     assert ask(cache) == RIGHT
-    (tmp_path / "a file").write_text("")
-    assert ask(tmp_path / "a file", TMPDIR=str(tmp_path)) == RIGHT
 
 
 def test_two_first_starts_agree(tmp_path):

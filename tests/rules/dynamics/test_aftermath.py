@@ -11,6 +11,8 @@ from sim.rules.vocab.calendar import ordinal
 from sim.rules.vocab.theatre import GOVERNMENT_FALLEN
 from sim.rules.world.yearly_counters import count_answer
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 
 def settled(granted, **changes):
     changes = {"owed": 1} | changes

@@ -9,6 +9,8 @@ from sim.rules.dynamics import crises, escalation
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import is_week_start
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 
 def after(small, weeks=1):
     for _ in range(weeks):

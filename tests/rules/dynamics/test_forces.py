@@ -74,6 +74,7 @@ def live(small, count):
         small.world.now["day"] += 1
 
 
+@pytest.mark.extended
 def test_a_force_sets_out_arrives_leaves_and_is_gone():
     small = with_force(with_crisis(kinds.DISASTER, aggressor=-1), kinds.DISASTER_RELIEF, senders=(LEADER, FAR), in_place=False)
     world = small.world
@@ -93,6 +94,7 @@ def test_a_force_sets_out_arrives_leaves_and_is_gone():
     assert world.years["deployment_days"].sum() > 5.0
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("outcome", "instrument", "lands"),
     [
@@ -110,6 +112,7 @@ def test_a_force_turns_back_if_its_host_has_fallen_or_won_before_it_lands(outcom
     assert (small.world.states["troops_abroad"] == 0.0).all()
 
 
+@pytest.mark.extended
 def test_a_task_done_sends_the_force_home_before_its_mandate_ends():
     small = with_force(with_crisis(kinds.DISASTER, 0.4, aggressor=-1), kinds.DISASTER_RELIEF, 2_200.0)
     call(operations.act, small.world, small.setting)
@@ -176,6 +179,7 @@ def test_the_leading_power_bears_its_share_of_the_upkeep():
     assert small.world.deployments["cost"][0] == pytest.approx(spent.sum())
 
 
+@pytest.mark.extended
 def test_a_promise_to_which_nobody_sent_troops_frees_its_place():
     small = with_force(with_crisis(kinds.UNREST), kinds.GUARD, in_place=False)
     small.world.deployments["stage"] = kinds.GONE
@@ -184,6 +188,7 @@ def test_a_promise_to_which_nobody_sent_troops_frees_its_place():
     assert told(small).count(kinds.E_GONE) == 0
 
 
+@pytest.mark.extended
 def test_the_clock_stops_where_a_force_or_a_crisis_is_due():
     small = with_force(with_crisis(kinds.UNREST), kinds.GUARD, in_place=False)
     world = small.world

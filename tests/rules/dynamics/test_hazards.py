@@ -13,6 +13,8 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.rng import hash_id
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 
 def disputed(seed=1, rate=0.5, **changes):
     """A dispute of the foe with the victim, and a hazard of clashes in slot 0."""

@@ -13,6 +13,8 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.layout import WORLD
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 BOUNDS = {"0..1": (0.0, 1.0), "-1..1": (-1.0, 1.0), "0..": (0.0, np.inf), "0..100": (0.0, 100.0)}
 WATCHED = ("states", "seats", "organisations", "disputes", "crises", "deployments", "contingents", "pairs", "years")
 

@@ -67,6 +67,7 @@ def test_the_first_echelon_of_a_large_contingent_does_not_wait_for_the_rest(smal
     assert call(journeys.days_to_first_echelon, small.world, small.setting, 0, FAR, 20_000.0) < journey(small, 20_000.0)[1]
 
 
+@pytest.mark.extended
 def test_the_less_willing_a_government_the_tighter_its_caveat(small):
     caveats = []
     for habit in range(24, -25, -1):

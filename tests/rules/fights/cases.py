@@ -15,7 +15,6 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.rng import hash_id
-from sim.utils.fast_yaml import LOADER
 
 LONGEST = 12_000
 """Days after which a life is given up."""
@@ -45,7 +44,7 @@ class Case(NamedTuple):
 @cache
 def documented() -> dict[str, Case]:
     """Every case by its name."""
-    rows = yaml.load(Path(__file__).with_name("documented.yaml").read_text(encoding="utf-8"), LOADER)
+    rows = yaml.load(Path(__file__).with_name("documented.yaml").read_text(encoding="utf-8"), yaml.CSafeLoader)
     return {name: Case(**row) for name, row in rows.items()}
 
 

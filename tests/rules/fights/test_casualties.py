@@ -80,6 +80,7 @@ def unwritten(kind: int, intensity: float, state: str) -> float:
     return float(np.median(lives[:, COLUMNS.index("dead")]))
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("state", ["KGZ", "KAZ", "RUS"])
 @pytest.mark.parametrize("kind", [kinds.UNREST, kinds.COUP])
 def test_small_trouble_at_home_costs_hardly_a_life_and_grave_trouble_hundreds(kind, state):

@@ -12,6 +12,8 @@ from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.pools import open_crisis, open_deployment
 from sim.scenario.tables.world import AS_DATED
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 ARM, AZE, BLR, RUS = 0, 1, 2, 5
 """Places in `small_world.STATES`."""
 

@@ -264,6 +264,7 @@ def test_a_government_answers_the_rising_that_it_faces(men):
     assert sides["start"][HOLDER] >= 2 * men == 2 * sides["start"][CHALLENGER]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("attacker", ["RUS", "USA"])
 def test_a_beaten_democracy_stays_one_and_does_not_turn_to_its_attacker(attacker):
     start = start_of("real-timeline")

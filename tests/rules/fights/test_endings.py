@@ -24,6 +24,7 @@ def ends(small) -> Counter[int]:
     return Counter(int(call(verdict.agreed, small.world, small.setting, 0, np.uint64(key * 7919), 1.0)) for key in KEYS)
 
 
+@pytest.mark.extended
 def test_a_crowd_that_holds_no_street_any_more_goes_home():
     small = laid_out(KAZAKHSTAN)
     small.world.theatre_sides["power"][0] = (3000.0, 800.0)
@@ -134,6 +135,7 @@ def test_people_without_arms_who_want_power_are_no_army(troops, aim):
     assert aim_of(CrisisEffect(kind="unrest", target="KGZ", intensity=0.4, aim="power", troops=troops)) == aim
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("modest", "outcome"), [(0, words.GOVERNMENT_FALLEN), (1, words.SETTLED)])
 def test_a_government_that_gives_way_to_mutineers_grants_what_they_ask_for(modest, outcome):
     small = laid_out(KARABAKH)
@@ -156,6 +158,7 @@ def test_an_advancing_attacker_ignores_the_defender_s_offer_and_a_stalled_one_he
     assert 0 < chance(words.DAILY, 0.8, 0) == chance(words.DAILY, 0.8, 1) < chance(words.DAILY, 0.3, 1)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("power", "odds", "quiet", "outcome"),
     [

@@ -19,6 +19,8 @@ from sim.rules.world.rng import uniform_for_key
 from sim.scenario.load import load_text
 from sim.scenario.record.late_start import build_at_start
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 PAGES = "".join((Path(__file__).parents[3] / "docs" / name).read_text(encoding="utf-8") for name in ("equations.md", "wars.md"))
 EQUATIONS = dict(re.findall(r"<!-- equations: (\w+) -->\s+```py\n(.*?)```", PAGES, re.DOTALL))
 INVASION = """format: 7

@@ -49,6 +49,7 @@ def test_the_war_of_2008_has_the_dead_of_the_record(timeline, outcomes):
     assert 600 <= np.median(dead) <= 1100, "some 850"
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("kind", "intensity", "least", "most"), [
     ("border_clash", 0.2, 0.5, 10), ("border_clash", 0.4, 20, 100), ("border_clash", 0.55, 47, 280),
     ("terror", 0.2, 0.5, 10), ("insurgency", 0.4, 10, 100),

@@ -14,6 +14,8 @@ from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.theatre import OUTCOMES
 from sim.rules.world.pools import open_crisis
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 LIVES, LONGEST = 150, 7_300
 
 

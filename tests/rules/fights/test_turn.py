@@ -1,6 +1,7 @@
 """A turn of a theatre: luck by identity, guests, supplies, recorded ends, places out of reach."""
 
 import numpy as np
+import pytest
 from rules.fights.cases import laid_out, lives
 from rules.fights.rollouts import COLUMNS, foresee
 
@@ -28,11 +29,13 @@ def test_a_crisis_slows_down():
     assert [call(days_of, turn) for turn in (0, 5, 6, 11, 12, 40)] == [1, 1, 7, 7, 28, 28]
 
 
+@pytest.mark.extended
 def test_the_same_seed_gives_the_same_bytes_and_another_does_not():
     first, again, other = (turns(laid_out(KARABAKH), 8, seed).theatre_places.tobytes() for seed in (5, 5, 6))
     assert first == again != other
 
 
+@pytest.mark.extended
 def test_a_force_leaves_the_dice_of_other_places_where_they_were():
     alone, helped = laid_out(KARABAKH), laid_out(KARABAKH)
     guest = helped.world.formations[0, words.FIRST[2]]
@@ -82,6 +85,7 @@ def test_a_place_that_never_changed_hands_is_no_target_and_one_behind_another_on
     assert not call(plans.is_open, small.world, 0, words.CHALLENGER, 4)
 
 
+@pytest.mark.extended
 def test_a_crowd_stays_in_its_city_and_armed_men_march_at_a_pace():
     small = laid_out(KAZAKHSTAN)
     theatre, places, men = small.world.theatres[0], small.world.theatre_places[0], small.world.formations[0, 4]
@@ -118,6 +122,7 @@ def test_raiders_stay_for_weeks_and_leave_the_place_to_its_holder():
     assert 10 <= np.median(days) <= 120
 
 
+@pytest.mark.extended
 def test_an_invader_without_land_and_without_a_chance_gives_up_and_one_with_land_keeps_it():
     small = laid_out(KARABAKH)
     theatre, sides = small.world.theatres[0], small.world.theatre_sides
@@ -190,6 +195,7 @@ def test_a_crowd_that_hunts_its_neighbours_is_spent_in_days_and_sooner_where_the
     assert 150 < dead[0] < 1500
 
 
+@pytest.mark.extended
 def test_an_invader_that_is_outmatched_goes_home_unless_it_is_sure_of_its_cause_or_has_troops_yet_to_commit():
     small = laid_out("Georgia 2008")
     theatre, sides = small.world.theatres[0], small.world.theatre_sides

@@ -44,6 +44,7 @@ def test_fighting_never_gets_cheaper_as_the_enemy_grows():
         assert (np.diff(sizes, axis=0) <= TINY).all(), war
 
 
+@pytest.mark.extended
 def test_a_leader_is_never_more_willing_against_a_larger_enemy_once_its_ally_needs_it():
     """Against an enemy that the ally can hold alone, help is needless, and so gains support as the enemy grows."""
     for war in wars(CASES):
@@ -69,6 +70,7 @@ def test_an_enemys_rank_and_allies_raise_the_price():
     assert raised > 0
 
 
+@pytest.mark.extended
 def test_a_closer_tie_is_a_reason_to_come_and_never_brings_less_help():
     for war in wars(CASES):
         utilities, troops = [], []
@@ -87,6 +89,7 @@ def test_a_closer_tie_is_a_reason_to_come_and_never_brings_less_help():
         )
 
 
+@pytest.mark.extended
 def test_a_leader_seldom_fights_a_serious_enemy_for_a_distant_newcomer():
     chances = []
     for war in wars(CASES):
@@ -129,6 +132,7 @@ def test_troops_that_cannot_get_there_are_no_help():
     assert lowered > CASES / 4
 
 
+@pytest.mark.extended
 def test_an_attacker_expects_a_patron_whatever_the_other_members_think():
     expected = 0
     for war in wars(CASES):

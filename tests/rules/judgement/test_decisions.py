@@ -85,6 +85,7 @@ def deployed():
     return small
 
 
+@pytest.mark.extended
 def test_who_has_a_war_at_home_sends_nobody():
     """Armenia had no battalion for Dushanbe in 1992, nor Tajikistan one for Sukhumi in 1994."""
     small = deployed()
@@ -128,6 +129,7 @@ def test_sign_of_a_motive_to_contribute(table, field, where, sign):
     assert (utility(1) - utility(0)) * sign > 0
 
 
+@pytest.mark.extended
 def test_a_frozen_member_sends_nothing():
     small = deployed()
     small.world.seats["status"][0, FRIEND] = kinds.FROZEN

@@ -158,6 +158,7 @@ def test_who_has_a_patrons_garrison_asks_the_patron():
     assert asks(small) == pytest.approx(before), "a garrison held against the host's will helps nobody"
 
 
+@pytest.mark.extended
 def test_a_leading_power_at_war_asks_for_words_and_not_for_help():
     sought = lambda small: call(request.sought_by_target, small.world, small.setting, 0)  # noqa: E731
     assert sought(crisis_of(kinds.AGGRESSION, LEADER, FOE, intensity=0.9)) == kinds.STATEMENT

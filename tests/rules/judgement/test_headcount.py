@@ -13,6 +13,8 @@ from sim.rules.dynamics import diplomacy
 from sim.rules.judgement import headcount, vote
 from sim.rules.vocab import kinds
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 MEMBERS = (LEADER, VICTIM, FRIEND, FAR, SMALL)
 DRAWS = 400
 

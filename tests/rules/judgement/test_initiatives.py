@@ -18,6 +18,8 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import logistic
 from sim.rules.world.pools import end_crisis
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 LIVES = range(1, 301)
 OFTEN = 4.0
 """A yearly rate at which a month is not too short to see anything: the highest that the parameters allow."""

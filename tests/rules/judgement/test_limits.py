@@ -45,6 +45,7 @@ def test_a_vote_stays_within_its_limits(seed):
         assert choice in (kinds.YES, kinds.ABSTAIN, kinds.NO, kinds.ABSENT)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("seed", range(40))
 def test_appeal_contribution_consent_and_escalation_stay_within_their_limits(seed):
     kind = (kinds.AGGRESSION, kinds.BORDER_CLASH, kinds.TERROR, kinds.DISASTER)[seed % 4]

@@ -191,6 +191,7 @@ def test_troops_release_a_scripted_end_unless_it_is_a_fixed_fact(occurs, is_rele
     assert helped.end[0] == (words.HELD_OUT if is_released else words.TERRITORY_LOST)
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("rule", ["consensus", "majority"])
 @pytest.mark.parametrize("habit", [0, 2])
 def test_the_attacker_expects_what_the_council_and_the_patron_do(rule, habit):
@@ -228,6 +229,7 @@ def test_a_forecast_of_the_fight_includes_the_reaction():
     assert 0.2 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1
 
 
+@pytest.mark.extended
 def test_a_member_of_two_alliances_asks_both_and_each_answers_for_itself():
     start = start_of(SECOND, "organisations: {PACT: {habits: {help: -10}}, RING: {habits: {help: 10}}}")
     pact, ring = start.names.organisation("PACT"), start.names.organisation("RING")

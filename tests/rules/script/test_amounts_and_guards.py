@@ -37,10 +37,12 @@ def test_an_expression_does_what_its_value_would(effect, number):
     assert written == computed != halved
 
 
+@pytest.mark.extended
 def test_a_computed_amount_stays_within_the_range_of_its_key():
     assert do("{pressure: {kind: gas_cut, from: ARD, on: CEL, strength: variable(price)}}").decisions()[0].value == 1.0
 
 
+@pytest.mark.extended
 def test_a_condition_sees_the_effects_before_it_and_skips_only_its_own():
     play = do(
         "{set: {flag: calm, to: true}}, {if: flag(calm), shift: {variable: count, by: 1}}, "

@@ -19,6 +19,8 @@ from sim.scenario.bytecode.expression_parser import MAX_LENGTH
 from sim.scenario.bytecode.expressions import compile_condition
 from sim.scenario.models.encoder import Lookup
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 POLL = "do: [{poll: {state: ARD, organisation: PACT}}]"
 EVENTS = """
   riot: {at: 2000-01-02, crisis: {kind: unrest, target: CEL, intensity: 0.6}}
@@ -458,7 +460,6 @@ conditions = st.recursive(
 )
 
 
-@pytest.mark.extended
 @settings(max_examples=300, deadline=None)
 @given(conditions)
 def test_the_machine_agrees_with_a_plain_reading(compiled, condition):

@@ -8,6 +8,8 @@ from sim.authoring.checks.why_not import trace_event
 from sim.cli.event_conditions import conclusion
 from sim.rules.vocab import kinds
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 GROUP = "actors: {BAND: {name: The Band, men: 500, sponsor: FEN%s}}\n"
 ATTACKS = (
     # the army of FEN, whether its doctrine keeps it at home, the attack, whether it happens

@@ -15,6 +15,8 @@ from sim.rules.world.law import charter_clause, procedure_clause
 from sim.scenario.models.effects import EFFECTS, KEYS, messages
 from sim.scenario.reader.strict_yaml import read_text
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 TODAY = FIRST + 1
 RIOT = "  riot: {at: 2000-01-02, crisis: {kind: unrest, target: CEL, intensity: 0.6}}\n"
 CLASH = (
@@ -74,7 +76,7 @@ BAD = {
     "return": ("{organisation: PACT, state: CELL}", 'did you mean "CEL"?'),
     "found": ("{organisation: LEAGUE, signatories: []}", "empty"),
     "office": ("{organisation: PACT, office: throne, to: BOR}", "throne"),
-    "propose": ("{organisation: PACT, by: BOR, matter: aid}", "a motion on aid needs an `instrument` and the `crisis`"),
+    "propose": ("{organisation: PACT, by: BOR, matter: aid}", "a motion on aid needs a `measure` and the `crisis`"),
     "leader_exit": ("{state: CEL, how: vanished}", "vanished"),
     "appear": ("{state: GRA}", 'did you mean "GAR"'),
     "dissolve": ("{state: BOR, heir: BOR}", "BOR cannot be its own heir"),
@@ -307,7 +309,6 @@ def test_every_quantity_is_tried():
     assert {*SUBJECTS, *RESOURCE_SUBJECTS, *declared, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("name", SUBJECTS)
 def test_shift_adds_and_stays_within_the_range(name):
     subject, read = SUBJECTS[name]
@@ -590,7 +591,6 @@ def attendance(seeds, **seat):
     return held, attended, away
 
 
-@pytest.mark.extended
 def test_an_exercise_is_held_by_those_who_want_it():
     held, attended, away = attendance(40)
     assert held > 30 and attended + away == 3 * held
@@ -701,7 +701,6 @@ def test_help_is_proposed_by_the_name_that_the_charter_has_for_it():
     (force,) = do(f"{{{asked}, measure: force}}}}", RIOT).motions()
     assert (force.matter, force.instrument) == (kinds.USE_OF_FORCE, kinds.RAPID_REACTION_FORCE)
     for wrong, told in (
-        ("measure: aid, matter: statement", "replaces `matter`"),
         ("measure: aid", "needs the `crisis`"),
         ("measure: trade_ban", "takes `about`"),
     ):

@@ -15,6 +15,7 @@ def keys(events, base=NAMED):
     return [body.key for body in bodies(load_text(base + events, "a").scenario.events["act"].do)]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("effect", [HAWK, "character: {state: CEL, to: hawk}"])
 def test_the_ruler_stays(effect):
     play = do(f"{{{effect}}}")

@@ -14,6 +14,8 @@ from sim.rules.world.chronicle import log_event
 from sim.scenario.build import build
 from sim.scenario.load import load_text
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 TODAY = FIRST + 1
 COUNT = "do: [{shift: {variable: count, by: 1}}]"
 
@@ -40,7 +42,6 @@ def count_of(run):
 # --------------------------------------------------------------------------------------------------------------- hooks
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize("hook", HOOKS, ids=lambda hook: hook.name)
 def test_every_hook_hears_what_it_names_and_nothing_else(hook):
     play = Play(f"  echo: {{on: {hook.name}, {COUNT}}}\n")
@@ -118,7 +119,6 @@ def times_fired(hazard, seeds, years=5):
     return total / seeds / years
 
 
-@pytest.mark.extended
 @pytest.mark.parametrize(
     ("hazard", "expected"),
     [
@@ -161,7 +161,6 @@ LEASE = """  lease:
 """
 
 
-@pytest.mark.extended
 def test_the_computer_chooses_by_weight_among_open_options():
     from sim.rules.script.choices import settle_choice
 

@@ -11,6 +11,8 @@ from sim.rules.script.triggers import cut
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER, is_week_start
 
+pytestmark = pytest.mark.extended  # with an empty cache, these rules take long to compile
+
 COUNT = "do: [{shift: {variable: count, by: 1}}]"
 MONDAY = date(2000, 1, 3).toordinal()
 BASE_OPENS = date(2001, 12, 1).toordinal()

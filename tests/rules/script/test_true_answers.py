@@ -101,6 +101,7 @@ def test_a_crisis_names_a_town_by_its_position():
     assert same["old"] == same["ford"] == same["c"] and len({*same.values()}) == 3
 
 
+@pytest.mark.extended
 def test_options_without_weight_are_equally_likely():
     options = "a: {title: A, weight: 'hardness(CEL)'}, b: {title: B, weight: 0}, c: {title: C, if: 'false'}"
     chosen = Counter()

@@ -310,6 +310,7 @@ def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_
     }
 
 
+@pytest.mark.extended
 def test_a_condition_is_not_checked_while_its_reading_stays_on_one_side_of_its_level():
     play = played("stability(CEL) < 0.2")
     monday = FIRST + 2

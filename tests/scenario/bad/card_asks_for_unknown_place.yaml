@@ -1,4 +1,4 @@
-# expect: card_asks_for_unknown_place.yaml:54:21: error: cards.bridge.past.stands.0: no crisis is fought over a place "atlantis" [unknown-place]
+# expect: card_asks_for_unknown_place.yaml:54:11: error: no crisis is fought over a place "atlantis" [unknown-place]
 format: 2
 id: broken
 title: {en: "Broken"}

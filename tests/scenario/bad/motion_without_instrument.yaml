@@ -1,4 +1,4 @@
-# expect: motion_without_instrument.yaml:38:32: error: events.next.do.0.propose: a motion on aid needs an `instrument` and the `crisis` that it answers [bad-value]
+# expect: motion_without_instrument.yaml:38:32: error: events.next.do.0.propose: a motion on aid needs a `measure` and the `crisis` that it answers [bad-value]
 format: 2
 id: broken
 title: {en: "Broken"}

@@ -74,15 +74,14 @@ def _unmet(name: str, card: CardEntry, possible: Answers) -> Iterator[tuple[KeyP
     is_single = card.is_called and not card.is_triggered
     comes_once = is_single or (card.once and not card.after_fight and not name.startswith(ASKED))
     for path, part in card.list_guarded():
-        for key, text in part.list_conditions():
-            for needed in filter(None, map(ANSWERED.fullmatch, split_condition(text) if "answered" in text else ())):
-                if needed.groups() not in possible or (needed[1] == name and comes_once):
-                    yield (*path, *key), needed[1]
+        for needed in filter(None, map(ANSWERED.fullmatch, split_condition(part.guard) if "answered" in part.guard else ())):
+            if needed.groups() not in possible or (needed[1] == name and comes_once):
+                yield (*path, "if"), needed[1]
 
 
 def _blocks_card(path: KeyPath) -> bool:
     """Return whether a requirement applies to the whole card, not to one answer or wording."""
-    return path[0] in ("after", "if", "past")
+    return path[0] in ("after", "if")
 
 
 def _report_unmet(view: LintContext, name: str, path: KeyPath, other: str) -> None:

@@ -137,7 +137,7 @@ def _about_world(answer: Answer, summary: Data, crises: Sequence[CrisisWords]) -
 
 def _about_invented_world(answer: Answer, summary: Data) -> Answer:
     """Lead with the fate of a world whose record is a story: its first question, and its likeliest endings."""
-    endings = sorted((one for one in summary.get("endings", ()) if one["value"]), key=lambda one: -one["value"])
+    endings = sorted((one for one in summary["endings"] if one["value"]), key=lambda one: -one["value"])
     if len(endings) < 2 or not summary["record"] or findings.is_historical(summary):
         return answer
     first, second = endings[:MOST_ENDINGS]

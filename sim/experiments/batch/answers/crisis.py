@@ -44,7 +44,7 @@ class CrisisWords:
         self.total: int = self.entry["crises"]
         self.target, self.outcomes = self.name(course["target"]), words.outcome_words(course["kind"])
         self.council: Data = summary.get("councils", {}).get(course["council"], {})
-        self.absences = Counter[str](course.get("absences", {}))  # the summaries of earlier releases lack them
+        self.absences = Counter[str](course["absences"])
         self.is_in_every_run = self.total == self.entry["runs"] == findings.completed_runs(summary)
         self.title: str = summary["names"]["events"].get(course["event"]) or self._generated_title()
 

@@ -24,7 +24,7 @@ def own_ids(summary: Data) -> list[str]:
 
 def own_questions(summary: Data) -> list[OwnQuestion]:
     """Return the author's questions with their shares, whether or not they are open."""
-    own = (one for one in summary.get("questions", ()) if one["n"] and one["name"] in own_ids(summary))
+    own = (one for one in summary["questions"] if one["n"] and one["name"] in own_ids(summary))
     return [OwnQuestion(one["meaning"], in_runs(one["value"])) for one in own]
 
 
@@ -37,7 +37,7 @@ def open_questions(summary: Data) -> list[Data]:
     """Return the other questions of a batch that are open on the day of its change, or else on its first day."""
     since = summary.get("variant", {}).get("since") or summary.get("first_day", "")
     own = own_ids(summary)
-    return [one for one in summary.get("questions", ()) if one["n"] and one["name"] not in own and is_open(one, since)]
+    return [one for one in summary["questions"] if one["n"] and one["name"] not in own and is_open(one, since)]
 
 
 def in_sentence(statement: str) -> str:

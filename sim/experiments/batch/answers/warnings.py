@@ -19,8 +19,7 @@ def warnings_of(summary: Data) -> Iterator[str]:
         where = "no run" if is_exact else f"none of the first {one['runs']} runs"
         yield f"“{short_title(one['title'], LONGEST_TITLE)}” happens in {where}: {one['cause']}."
     explained = tuple(f"events.{one['event']}{end}" for one in _absent(summary) for end in ".:")
-    stored = summary.get("warnings") or summary.get("variant", {}).get("skipped", ())  # the second is of format 7
-    yield from (text for text in stored if not text.startswith(explained))
+    yield from (text for text in summary.get("warnings", ()) if not text.startswith(explained))
     yield from filter(None, [failed_runs_text(summary)])
 
 

@@ -137,7 +137,7 @@ def ending_text(summary: Data, with_ending: bool = True) -> str:
         if entry["value"] >= OFTEN:
             state = with_article(summary["names"]["states"][entry["state"]])
             text += f"; {state} {ESTRANGEMENTS[entry['status']]} in {percentage(entry['value'])} % of runs"
-    ending = max(summary.get("endings", ()), key=lambda entry: entry["value"], default=None)
+    ending = max(summary["endings"], key=lambda entry: entry["value"], default=None)
     if with_ending and ending and ending["value"]:
         return f"{text}. Likeliest ending: “{ending['meaning']}” ({percentage(ending['value'])} %){meaning_of(ending)}"
     return f"{text}."

@@ -19,13 +19,6 @@ from sim.scenario.models.schema import Scenario
 from sim.scenario.reader.document import KeyPath
 
 REMOVE = "remove it"
-RETIRED_OF_A_SEAT = {
-    "office": "a country is shown by its leader's portrait",
-    "begins": "the meters are readings of the world, such as disputes, stability and affinities",
-    "drawn_to": "the meters are readings of the world, such as disputes, stability and affinities",
-    "treasury": "a government's money follows from the state's `gdp`",
-    "income": "a government's money follows from the state's `gdp`",
-}
 ORDER_FIELDS = {"value": ("pay", "press", "budget", "contribute"), "whom": ("pay", "press", "mediate")}
 """The kinds of order that read each field."""
 EFFECT_FIELDS = (
@@ -127,8 +120,6 @@ def _of_the_game(scenario: Scenario) -> Iterator[Stray]:
     for name, bookmark in scenario.bookmarks.items():
         if not bookmark.more:
             yield from _given(bookmark, ("bookmarks", name), ["more_share"], "the bookmark has no generic cards")
-        for state in bookmark.seats:
-            yield from (Stray(("bookmarks", name, "seats", state, key), reason) for key, reason in RETIRED_OF_A_SEAT.items())
     for name, card in scenario.cards.items():
         path = ("cards", name)
         if card.is_by_itself:

@@ -1,8 +1,7 @@
-"""The functions with which a card's conditions read the history of a game, and the old key `past` in their terms."""
+"""The functions with which a card's conditions read the history of a game."""
 
 import re
-from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 
 class HistoryFunction(NamedTuple):
@@ -35,22 +34,6 @@ _ID = r"\s*([A-Za-z][\w-]*)\s*"
 ANSWERED = re.compile(rf"\banswered\s*\({_ID},{_ID}\)")
 SENT = re.compile(rf"troops_came\s*\(\s*me\s*,{_ID}\)")
 FIGHTS = {"on": "fighting_at_home(me)", "held": "just_held(me)", "lost": "just_lost(me)"}
-_SWITCHES = {
-    "member": "in_alliance(me)",
-    "left": "left_alliance(me)",
-    "called": "asked_for_troops(me)",
-    "refused": "denied_troops(me)",
-    "guests": "hosts_allies(me)",
-    "lost": "defeated(me)",
-}
-_LISTS = {
-    "came": "troops_came({}, me)",
-    "sent": "troops_came(me, {})",
-    "stayed_away": "(asked_for_troops(me) and not troops_came({}, me))",
-    "fallen": "place_lost({})",
-    "stands": "not place_lost({})",
-}
-_DEAD = "deaths(me) >= {}"
 
 
 def split_condition(condition: str, word: str = "and") -> list[str]:
@@ -82,31 +65,3 @@ def join_conditions(*conditions: str | None) -> str:
     if len(parts) == 1:
         return parts[0]
     return " and ".join(part if len(split_condition(f"{part} and true")) > 1 else f"({part})" for part in parts)
-
-
-def translate_past(past: Mapping[str, Any]) -> Iterator[tuple[tuple[str | int, ...], str]]:
-    """Yield the path and the condition of each requirement in a valid `past`."""
-    for key, value in past.items():
-        if key == "called" and value and past.get("stayed_away"):
-            continue  # that says it too
-        if key in _SWITCHES and value is not None:
-            yield (key,), _SWITCHES[key] if value else f"not {_SWITCHES[key]}"
-        elif key in _LISTS:
-            yield from (((key, index), _LISTS[key].format(name)) for index, name in enumerate(value))
-        elif key == "answered":
-            yield from (((key, card), f"answered({card}, {answer})") for card, answer in value.items())
-        elif value:
-            yield (key,), FIGHTS[value] if key == "fight" else _DEAD.format(value)
-
-
-def find_past_key(condition: str) -> tuple[str, ...]:
-    """Return the key of `past` that `translate_past` turns into a condition, with the card for `answered`; () if none."""
-    if answered := ANSWERED.fullmatch(condition):
-        return "answered", answered[1]
-    if condition in FIGHTS.values():
-        return ("fight",)
-    for key, form in (_SWITCHES | _LISTS | {"dead": _DEAD}).items():
-        text = without_brackets(condition.removeprefix("not ") if key in _SWITCHES else condition)
-        if re.fullmatch(r"[\w-]+".join(map(re.escape, without_brackets(form).split("{}"))), text):
-            return (key,)
-    return ()

@@ -4,57 +4,22 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import Discriminator, Field, Tag
 
-from sim.rules.vocab.cards import FIGHTS
-from sim.scenario.models.card_logic.card_conditions import join_conditions, translate_past
 from sim.scenario.models.common import Identifier, Strict
-from sim.scenario.reader.document import KeyPath
-
-if TYPE_CHECKING:
-    Fight = str
-else:
-    Fight = Literal[FIGHTS]
-
-
-class PastEntry(Strict):
-    """Conditions on what has happened to the country since the game began. All given conditions must hold."""
-
-    member: bool | None = Field(None, description="whether it is a member of the alliance in focus today, or has signed")
-    left: bool | None = Field(None, description="whether it has since left that alliance and not returned")
-    called: bool | None = Field(None, description="whether it has asked an alliance for troops")
-    refused: bool | None = Field(None, description="whether its latest appeal for troops was refused, and none have come since")
-    came: list[Identifier] = Field(default_factory=list, description="states whose troops have come to it")
-    stayed_away: list[Identifier] = Field(default_factory=list, description="states whose troops did not come when it called")
-    sent: list[Identifier] = Field(default_factory=list, description="states to which its own troops have gone")
-    guests: bool | None = Field(None, description="whether allied troops are in the country today")
-    dead: Annotated[int, Field(ge=0)] = Field(0, description="minimum number of deaths in its conflicts")
-    fight: Fight | None = Field(None, description="a war or uprising at home: ongoing, or lost or held within the last ten weeks")
-    lost: bool | None = Field(None, description="whether it has given up land or power in a conflict")
-    fallen: list[Identifier] = Field(
-        default_factory=list, description="crisis locations that the attacker holds today, in any conflict"
-    )
-    stands: list[Identifier] = Field(default_factory=list, description="crisis locations that no attacker holds today")
-    answered: dict[Identifier, Identifier] = Field(
-        default_factory=dict, description="the most recent answer to each card, or `left`"
-    )
-
-
-FormerGuard = Annotated[
-    PastEntry | None, Field(description="a second guard of formats 2 and 3; write `if`", json_schema_extra={"old": True})
-]
 
 
 class Guarded:
-    """A card, an answer or a wording, whose `if` and old `past` are one condition."""
+    """A card, an answer or a wording, which may have an `if`."""
 
-    def list_conditions(self: Any) -> list[tuple[KeyPath, str]]:
-        """Return the conditions that make up the guard, each with the path at which it is written."""
-        own: list[tuple[KeyPath, str]] = [] if self.when is None else [(("if",), self.when)]
-        return own + [(("past", *path), text) for path, text in translate_past(vars(self.past) if self.past else {})]
+    if TYPE_CHECKING:  # each model declares the field, with its own description
+
+        @property
+        def when(self) -> str | None:
+            """The condition as it is written."""
 
     @property
     def guard(self) -> str:
-        """The whole guard, or "" if there is none."""
-        return join_conditions(*(text for _, text in self.list_conditions()))
+        """The condition, or "" if there is none."""
+        return (self.when or "").strip()
 
 
 class FollowsEntry(Strict):

@@ -15,7 +15,7 @@ from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount
 from sim.scenario.models.effects.wording import Reader, of_organisation, of_seat
 from sim.scenario.models.encoder import Instruction
-from sim.scenario.models.rungs import Rung, StandingForce
+from sim.scenario.models.rungs import StandingForce
 
 OFFICES = ("the chair", "the office of secretary general")
 RULE_ON_BASES = ("council.foreign_base.rule", "council.foreign_base.majority")
@@ -138,10 +138,11 @@ class Propose(EffectBody):
     op = opcodes.PROPOSE
     organisation: Identifier
     by: Identifier = Field(description="the member that proposes it")
-    matter: Literal["statement", "aid", "use_of_force"] = Field(
-        "statement", description="write `measure`, from which the matter follows", json_schema_extra={"old": True}
+    matter: Literal["statement", "aid", "use_of_force"] | None = Field(
+        None,
+        description="only in a converted file: the matter that it is voted under, where that does not follow from `measure`",
+        json_schema_extra={"old": True},
     )
-    instrument: Rung | None = Field(None, description="write `measure`, without `matter`", json_schema_extra={"old": True})
     measure: Measure | None = Field(
         None,
         description="what is proposed, by default a statement; help responds to a `crisis`, other measures target `about`",
@@ -159,18 +160,14 @@ class Propose(EffectBody):
 
     @model_validator(mode="after")
     def _sound(self) -> "Propose":
-        if self.measure is not None and {"matter", "instrument"} & self.model_fields_set:
-            raise ValueError(
-                "`measure` replaces `matter` and `instrument`: the charter determines the matter that it is voted under"
-            )
         if self.is_against:
-            if self.about is None or self.crisis is not None or self.names is not None:
+            if self.about is None or self.crisis is not None or self.names is not None or self.matter is not None:
                 raise ValueError(f"a motion on {self.measure} takes `about`, and neither `crisis` nor `names`")
             return self
-        if self.measure not in (None, "statement") and self.crisis is None:
+        if self.matter not in (None, "statement") and self.measure is None:
+            raise ValueError(f"a motion on {self.matter} needs a `measure` and the `crisis` that it answers")
+        if self.crisis is None and self.matter != "statement" and (self.matter or self.measure not in (None, "statement")):
             raise ValueError(f"a motion on {self.measure} needs the `crisis` that it answers")
-        if self.measure is None and self.matter != "statement" and (self.instrument is None or self.crisis is None):
-            raise ValueError(f"a motion on {self.matter} needs an `instrument` and the `crisis` that it answers")
         if self.crisis is not None and (self.names is not None or self.falls_short > 0.0):
             raise ValueError("`names` and `falls_short` apply only to a standalone statement; a crisis has its own sides")
         return self
@@ -183,10 +180,8 @@ class Propose(EffectBody):
     @property
     def voted_on(self) -> tuple[int, int]:
         """The indices of the motion's matter and instrument."""
-        if self.measure is None:
-            return kinds.MATTERS.index(self.matter), kinds.INSTRUMENTS.index(self.instrument or "statement")
-        instrument = MEASURES.index(self.measure)
-        return kinds.MATTER_OF[instrument], instrument
+        instrument = MEASURES.index(self.measure or "statement")
+        return kinds.MATTER_OF[instrument] if self.matter is None else kinds.MATTERS.index(self.matter), instrument
 
     def encode(self, encoder: Encoder) -> None:
         """Emit two rows."""

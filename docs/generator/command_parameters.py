@@ -1,19 +1,14 @@
-"""Help pages, written from the signature of a command's function so that they do not vary with the version of Typer."""
+"""Read the arguments and options of a command from its function, so that the reference does not vary with Typer's version."""
 
 import enum
 import inspect
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, get_args, get_origin, get_type_hints
 
 from typer.models import ArgumentInfo
 
-from sim.cli.layout.wrapping import wrap
-
-WIDEST_TERM = 20
-"""A longer term has its explanation on the next line."""
 PLACEHOLDERS = {int: "N", float: "NUMBER", Path: "PATH"}
-HELP = ("--help", "Show this message and exit.")
 
 
 class Parameter(NamedTuple):
@@ -79,41 +74,3 @@ def _limits(declared: Any) -> str:
 def usage_of(function: Callable[..., object]) -> list[str]:
     """Return the words that follow a command's name in its usage line."""
     return [*(one.usage for one in parameters_of(function) if not one.is_option), "[OPTIONS]"]
-
-
-def command_page(path: str, function: Callable[..., object], width: int) -> str:
-    """Return the help of the command that is called as `path`, in lines of at most `width` columns."""
-    sections: dict[str, list[tuple[str, str]]] = {"Arguments": [], "Options": []}
-    for one in parameters_of(function):
-        default = "the current folder" if one.default == "." else one.default
-        remark = f" Default: {default}." if one.default else " Required." * (one.is_option and one.is_required)
-        sections["Options" if one.is_option else "Arguments"].append((one.usage, one.help + remark))
-    sections["Options"].append(HELP)
-    return page(" ".join([path, *usage_of(function)]), inspect.getdoc(function) or "", sections, width)
-
-
-def page(usage: str, description: str, sections: Mapping[str, Sequence[tuple[str, str]]], width: int) -> str:
-    """Return a help page.
-
-    Args:
-        usage: The form of the command line.
-        description: Paragraphs, separated by blank lines.
-        sections: Terms and their explanations, by heading. Empty sections are left out.
-        width: The longest line, in columns.
-    """
-    parts = [wrap(f"Usage: {usage}", width, len("Usage: "))]
-    parts += [wrap(" ".join(paragraph.split()), width) for paragraph in description.split("\n\n")]
-    indent = 4 + max(len(term) for rows in sections.values() for term, _ in rows if len(term) <= WIDEST_TERM)
-    parts += [[f"{heading}:", *_definitions(rows, min(indent, width // 2), width)] for heading, rows in sections.items() if rows]
-    return "\n\n".join(map("\n".join, parts)) + "\n"
-
-
-def _definitions(rows: Iterable[tuple[str, str]], indent: int, width: int) -> Iterator[str]:
-    for term, text in rows:
-        lead = f"  {term}  "
-        if len(lead) > indent:
-            yield from wrap(lead.rstrip(), width, indent)
-            lead = ""
-        first, *rest = wrap(text, width - indent)
-        yield lead.ljust(indent) + first
-        yield from (" " * indent + line for line in rest)

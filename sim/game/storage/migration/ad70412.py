@@ -5,8 +5,8 @@ from typing import Any
 import numpy as np
 
 from sim.game.storage.contents import Index
-from sim.game.storage.layout_migration import Tables
-from sim.game.storage.migration_before_meters import MigrationBeforeMeters
+from sim.game.storage.migration.before_meters import MigrationBeforeMeters
+from sim.game.storage.migration.layout import Tables
 from sim.rules.charter.powers import owes_help
 from sim.rules.compiler import call
 from sim.rules.vocab import kinds, law

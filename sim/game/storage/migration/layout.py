@@ -162,6 +162,8 @@ class LayoutMigration:
         if name == "governments" and "diverged_on" in saved:  # the record belonged to a leader, not to a kind of government
             new["recorded_regime"], new["on_course"] = new["regime"], new["on_record"]
             new["left_course_on"] = np.where(new["on_course"], NEVER, old["diverged_on"])
+        if name == "chronicle" and not self.is_identity:  # up to 0.6.0, an offer logged the kind of crisis as its reason
+            new["detail"][(new["kind"] == kinds.E_CEASEFIRE_OFFERED) & (new["detail"] < theatre.HAS_AIM)] = 0
         if name == "crises" and "first_asked" not in saved:  # a target had only one organisation to turn to
             new["first_asked"] = new["organisation"]
         if name == "contingents" and "first" not in saved:  # a main body followed its first echelon all together

@@ -9,7 +9,7 @@ from typing import Any
 from sim.game.cards.catalog import WORD
 from sim.game.cards.generic_cards import FoundCard
 from sim.game.cards.ledger import Fall, Ledger, Promise
-from sim.game.storage.layout_migration import LayoutMigration, Tables
+from sim.game.storage.migration.layout import LayoutMigration, Tables
 from sim.rules.compiler import call
 from sim.rules.dynamics.stability import note_usual_levels
 from sim.rules.vocab import deals, history
