@@ -14,7 +14,6 @@ from sim.experiments.batch.council.findings import appeals_block, council_text, 
 from sim.experiments.batch.council.voting_rule import voting_sentence
 from sim.experiments.batch.metadata_reader import read_summary
 from sim.experiments.batch.render import headline
-from sim.experiments.pages.exports import with_released_headings
 from sim.experiments.pages.report import notebook_html, page
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -113,7 +112,6 @@ def test_only_history_is_on_record(batch):
     assert [rows[key] for key in ("2022KAZ", "2022ARM", "2020ARM")] == ["troops", "mission", "no appeal"]
     fiction = summary | {"record": {event: row | {"historical": False} for event, row in summary["record"].items()}}
     assert "on record" not in repr([batch_answer(fiction), crises_block(fiction), appeals_block(fiction)])
-    assert with_released_headings(appeals_block(fiction)).head[-1] == "on record"
 
 
 def test_the_report_dates_a_crisis_by_most_runs(batch, tmp_path):

@@ -165,7 +165,7 @@ def test_one_string_and_a_date_as_text_are_accepted():
             lab.sweep("tutorial", "vote_habit", **options)
 
 
-def test_csv_exports_keep_their_released_headings(whole):
+def test_csv_exports_have_the_titles_and_headings_of_the_page(whole):
     other = Path("other.yaml")
     other.write_text("format: 2\nid: other\ntitle: Other\nextends: tutorial\nparameters: {vote_habit: -1}\n", encoding="utf-8")
     lab.sweep(["tutorial", other], "vote_habit", points=5, runs=2, out="sweep")
