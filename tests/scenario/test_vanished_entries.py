@@ -15,6 +15,7 @@ from sim.scenario.merging.released_keys import list_missing_paths, load_released
 from sim.scenario.merging.resolve import resolve
 from sim.scenario.merging.vanished_entries import collect_keys
 from sim.scenario.reader import discovery
+from sim.scenario.reader.renamed_keys import KINDS
 
 pytestmark = pytest.mark.extended
 
@@ -63,7 +64,12 @@ MODS = [
 def rename(tmp_path, monkeypatch):
     """Ship the tutorial of 0.2.0, and return a function that gives one of its ids another name, as a later version might."""
     index, blocks = split_content(read_file(SAVE)[1])
-    text, folder = json.dumps(json.loads(blocks[index["scenario"]]), indent=1, ensure_ascii=False), tmp_path / "shipped"
+    tutorial = json.loads(blocks[index["scenario"]])
+    for bookmark in tutorial["bookmarks"].values():  # a shipped scenario has no key without effect
+        for seat in bookmark["seats"].values():
+            for key in KINDS["SeatStart"].dropped:
+                seat.pop(key, None)
+    text, folder = json.dumps(tutorial, indent=1, ensure_ascii=False), tmp_path / "shipped"
     folder.mkdir()
     (folder / "tutorial.yaml").write_text(text, "utf-8")
     monkeypatch.setattr(discovery, "scenario_folder", lambda: folder)
