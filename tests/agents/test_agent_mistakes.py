@@ -22,6 +22,7 @@ events:
   offer:
     at: 1993-01-01
     do:
+      # article4: ignore[neutral-member] an agent decides for Turkmenistan
       - found: {organisation: CSTO, signatories: [TKM], days: 10}
 """
 

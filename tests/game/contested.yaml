@@ -53,7 +53,7 @@ organisations:
     members: {ARD: {dues_share: 0.7}, BOR: {dues_share: 0.2}, DUN: {dues_share: 0.1}}
     charter:
       other_alliances: free
-      # article4: ignore[no-units] its troops come from the members' armies
+      # article4: ignore[no-units, clause-without-use] its troops come from the members' armies
       ladder: [consultation, statement, aid, peacekeepers, force, defence]
       in_case_of: {attack: defence, border: aid, otherwise: statement}
       contestable: [border]
