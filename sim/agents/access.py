@@ -21,6 +21,7 @@ from sim.scenario.models.name_index import Names
 class WorldAccess(Model):
     """The orders and queries of `AllianceModel`, which documents the attributes."""
 
+    time: float
     space: StateBuffer
     names: Names
     _run: Run
@@ -209,7 +210,7 @@ class WorldAccess(Model):
     def observe(self, state: "State | str | None" = None, *subscription: Any, **keywords: Any) -> Observation | None:
         """Return a state's observation vector, for learning policies.
 
-        From 3.5 on, Mesa's `Model` has a method of the same name. A call in its form, `observe(name, signal_type, handler)`,
+        Mesa's `Model` has a method of the same name. A call in its form, `observe(name, signal_type, handler)`,
         is passed on to it.
 
         Args:
@@ -221,12 +222,12 @@ class WorldAccess(Model):
             Values scaled to 0..1, with a name for each entry. None for a call in Mesa's form.
 
         Raises:
-            TypeError: No state is given, or the call has Mesa's form and this Mesa has no such method.
+            TypeError: Neither a state nor Mesa's arguments are given.
             ValueError: The id is unknown.
         """
         if state is not None and not subscription and not keywords:
             return observe(self, self.one("states", state).index)
-        subscribe = getattr(super(), "observe", None)
-        if subscribe is None or not (subscription or keywords):
-            raise TypeError("call observe(state), or with Mesa 3.5 or later observe(name, signal_type, handler)")
+        if not (subscription or keywords):
+            raise TypeError("call observe(state), or Mesa's observe(name, signal_type, handler)")
+        subscribe: Any = super().observe
         return subscribe(**keywords) if state is None else subscribe(state, *subscription, **keywords)

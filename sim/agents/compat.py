@@ -1,15 +1,11 @@
-"""The only module of the model that imports Mesa; it hides the differences between Mesa versions.
+"""The only module of the model that imports Mesa, and that uses its private interfaces.
 
 Mesa takes a second to import and its API changes between minor versions, so the project uses only these few classes.
 """
 
 import math
-import weakref
-from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import nullcontext
-from dataclasses import replace
-from itertools import count
 from typing import Any
 
 import numpy as np
@@ -17,33 +13,14 @@ from mesa import Agent, DataCollector, Model
 from mesa.agent import AgentSet
 from mesa.experimental.continuous_space import ContinuousSpace
 
-__all__ = [
-    "Agent", "AgentSet", "DataCollector", "Model", "clock_of", "count_ids_weakly", "next_scheduled", "restart_clock", "set_clock",
-]  # fmt: skip
+__all__ = ["Agent", "AgentSet", "DataCollector", "Model", "next_scheduled", "restart_clock", "set_clock"]
 
 FAR = 10**9
 """A time that no run reaches."""
 
 
-class WeakCounters(weakref.WeakKeyDictionary):
-    """A counter per model, starting at 1, that does not keep the model alive."""
-
-    def __getitem__(self, key: Model) -> Iterator[int]:
-        """Return the model's counter, creating it if needed."""
-        if key not in self:
-            self[key] = count(1)
-        return super().__getitem__(key)
-
-
-def count_ids_weakly() -> None:
-    """Make Mesa's agent id counters hold models weakly. Up to Mesa 3.3 they keep alive every model that ever had an agent."""
-    strong = getattr(Agent, "_ids", None)
-    if isinstance(strong, defaultdict):
-        Agent._ids = WeakCounters(strong)  # type: ignore[bad-assignment]
-
-
 def keywords_in(scenario: object) -> dict[str, Any] | None:
-    """Return the values that are set in one of Mesa's own `Scenario` objects (3.5 and later), or None for anything else."""
+    """Return the values that are set in one of Mesa's own `Scenario` objects, or None for anything else."""
     if not any(base.__name__ == "Scenario" and base.__module__.startswith("mesa.") for base in type(scenario).__mro__):
         return None
     values = vars(scenario) | {"rng": getattr(scenario, "rng", None)}  # Mesa 4 keeps it in a slot
@@ -69,26 +46,21 @@ def space_with(model: Model, agents: Sequence[Any], points: np.ndarray, margin: 
     return space
 
 
-def clock_of(model: Any) -> float:
-    """Return Mesa's clock, by which `DataCollector` indexes its rows: `time` from Mesa 3.4 on, `steps` before."""
-    return model.time if hasattr(model, "time") else model.steps
-
-
 def is_clock_observed(model: Any) -> bool:
-    """Return whether anything subscribes to Mesa's clock (3.5 and later), as a `DataRecorder` does."""
-    return hasattr(model, "_has_subscribers") and model._has_subscribers("time", "changed")
+    """Return whether anything subscribes to Mesa's clock, as a `DataRecorder` does."""
+    return model._has_subscribers("time", "changed")
 
 
 def _next_event(model: Any) -> Any:
-    """Return the next event that the user has scheduled (Mesa 3.5 and later), or None."""
-    stepping = vars(model).get("_default_schedule")
-    if stepping is None or model._event_list.is_empty():
+    """Return the next event that the user has scheduled, or None."""
+    if model._event_list.is_empty():
         return None
+    stepping = model._default_schedule
     return next((event for event in model._event_list.peek_ahead(2) if event is not stepping._current_event), None)
 
 
 def next_scheduled(model: Any) -> int:
-    """Return the time of the last step that precedes the user's next scheduled event (Mesa 3.5 and later), or `FAR`."""
+    """Return the time of the last step that precedes the user's next scheduled event, or `FAR`."""
     if (event := _next_event(model)) is None:
         return FAR
     step = model._default_schedule._current_event
@@ -105,20 +77,15 @@ def execute_events_before_step(model: Any) -> None:
 
 
 def show_time(model: Any, time: int) -> None:
-    """Move Mesa's clock (3.5 and later) to where it is during a step, so that events scheduled with `after` count from there."""
-    if "_default_schedule" in vars(model):
-        model.time = float(time)
+    """Move Mesa's clock to where it is during a step, so that events scheduled with `after` count from there."""
+    model.time = float(time)
 
 
 def set_clock(model: Any, time: int) -> None:
     """Move Mesa's clock forward without calling `step`. Scheduled events that fall due are executed."""
-    stepping = vars(model).get("_default_schedule")
-    if stepping is None:
-        restart_clock(model, time)
-        return
     try:
         if next_scheduled(model) < time and model.time < time:  # events on the way
-            _pause(stepping)
+            model._default_schedule.pause()
             model._advance_time(float(time))
     finally:
         restart_clock(model, time)
@@ -128,30 +95,10 @@ def set_clock(model: Any, time: int) -> None:
 
 
 def restart_clock(model: Any, time: int) -> None:
-    """Set Mesa's clock, with the next step one unit later. From Mesa 3.5 on, `step` is itself a recurring event."""
-    if hasattr(model, "steps"):
-        model.steps = time
-    if hasattr(model, "time"):
-        # Going back is not announced: a recorder would store a row for a time that has not been reached.
-        with model.suppress() if is_clock_observed(model) and time < model.time else nullcontext():
-            model.time = float(time)
-    if (stepping := vars(model).get("_default_schedule")) is not None:
-        _pause(stepping)
-        _resume(stepping)
-
-
-def _pause(stepping: Any) -> None:
-    """Cancel the next step. Mesa 3.5.0 has only `stop`, which 3.5.4 deprecates."""
-    if hasattr(stepping, "pause"):
-        stepping.pause()
-    else:
-        stepping.stop()
-
-
-def _resume(stepping: Any) -> None:
-    """Schedule the next step one unit from now."""
-    if hasattr(stepping, "resume"):
-        stepping.resume()
-    else:
-        stepping.schedule = replace(stepping.schedule, start=None)
-        stepping.start()
+    """Set Mesa's clock, with the next step one unit later. In Mesa, `step` is itself a recurring event."""
+    model.steps = time
+    # Going back is not announced: a recorder would store a row for a time that has not been reached.
+    with model.suppress() if is_clock_observed(model) and time < model.time else nullcontext():
+        model.time = float(time)
+    model._default_schedule.pause()
+    model._default_schedule.resume()

@@ -26,8 +26,6 @@ from sim.agents.collector import ClockedCollector
 from sim.agents.compat import (
     AgentSet,
     ContinuousSpace,
-    clock_of,
-    count_ids_weakly,
     drop_mesa_scenario,
     execute_events_before_step,
     is_clock_observed,
@@ -132,7 +130,6 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             self.start = with_parameters(opened(scenario, crises, uncertain), parameters)
             self._run = Run(self.start, number)
         self._check_stored_parameters()
-        count_ids_weakly()
         super().__init__(rng=self._run.seed)
         drop_mesa_scenario(self)
         self.seed_used = self._run.seed
@@ -156,7 +153,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         for organisation in self._organisation_at:
             organisation.__init__(self, organisation.index)
         if {type(state) for state in self.states} != {State}:
-            self.agents_by_type[State] = AgentSet(self._state_at, random=self.random)
+            self.agents_by_type[State] = AgentSet(self._state_at, random=self.random)  # type: ignore[unsupported-operation]
         self._consultation = Consultation(self, self._run, self.orders, self._state_at)
         self.collect = collect
         self.datacollector = ClockedCollector({**REPORTERS, **(model_reporters or {})}, dict(agent_reporters or {}))
@@ -213,7 +210,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         """Guard Mesa's wrapper of `step`, which moves the clock first and, from 3.5 on, stalls after an unfinished step."""
         self._refuse_reentry()
         if self._is_in_step:  # the last one raised, or this model was copied during it
-            restart_clock(self, self.tick if self._clock_counts_days else int(clock_of(self)))
+            restart_clock(self, self.tick if self._clock_counts_days else int(self.time))
         self._is_in_step = True
         super()._wrapped_step(*arguments, **options)
         self._is_in_step = False
@@ -249,12 +246,12 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         if day < self.date:
             raise ValueError(f"cannot go back to {day}: the model is already at {self.date}")
         with self._living():
-            self._clock_counts_days &= clock_of(self) == self.tick
+            self._clock_counts_days &= self.time == self.tick
             try:
                 if self.running:
                     self._advance(min(day.toordinal(), self._last_day + 1), self._clock_counts_days)
             finally:
-                if self._clock_counts_days and clock_of(self) > self.tick:  # an observed clock had moved, and the day failed
+                if self._clock_counts_days and self.time > self.tick:  # an observed clock had moved, and the day failed
                     restart_clock(self, self.tick)
 
     def replay(self, orders: Orders) -> None:
@@ -439,7 +436,7 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         kept["_kept"] = self.space.content(), list(self._consultation.news if self._consultation else ())
         return kept | {"_layout": self.space.drawn}
 
-    def __setstate__(self, kept: dict[str, Any]) -> None:
+    def __setstate__(self, kept: dict[str, Any]) -> None:  # type: ignore[bad-override-param-name]
         """Restore the world state from its bytes and rebuild the views."""
         content, news = kept.pop("_kept")
         drawn = kept.pop("_layout", kept["start"].space.drawn)

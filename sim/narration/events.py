@@ -1,6 +1,6 @@
 """Events for a searchable log: the day, the kind, the states concerned and a sentence."""
 
-from datetime import date
+import datetime
 from typing import NamedTuple
 
 import numpy as np
@@ -35,9 +35,9 @@ class ChronicleEvent(NamedTuple):
     is_quiet: bool
 
     @property
-    def date(self) -> date:
+    def date(self) -> datetime.date:
         """The day as a date."""
-        return date.fromordinal(self.day)
+        return datetime.date.fromordinal(self.day)
 
     @property
     def states(self) -> tuple[str, ...]:

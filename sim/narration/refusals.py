@@ -156,4 +156,4 @@ def _lacks_payers(votes: np.ndarray, is_vetoed: bool) -> bool:
     if (votes["pays"] < EVEN).all():
         return True
     has_payer = (votes["pays"] * votes["probability"] >= EVEN).any()
-    return not is_vetoed and (not has_payer or (votes["probability"] >= EVEN).mean() > TWO_THIRDS)
+    return not is_vetoed and bool(not has_payer or (votes["probability"] >= EVEN).mean() > TWO_THIRDS)

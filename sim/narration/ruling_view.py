@@ -1,6 +1,6 @@
 """A council ruling prepared for display: the motion, the verdict, the article applied, and every vote with its reasons."""
 
-from datetime import date
+import datetime
 from typing import NamedTuple
 
 from sim.narration.claims import case_name
@@ -44,9 +44,9 @@ class RulingView(NamedTuple):
     is_renewal: bool = False
 
     @property
-    def date(self) -> date:
+    def date(self) -> datetime.date:
         """The day of the ruling."""
-        return date.fromordinal(self.day)
+        return datetime.date.fromordinal(self.day)
 
     @property
     def result(self) -> str:

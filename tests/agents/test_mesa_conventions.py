@@ -1,4 +1,4 @@
-"""The model behaves as Mesa's users expect. `.ci/run` runs this file with the oldest and the newest Mesa."""
+"""The model behaves as Mesa's users expect."""
 
 import ast
 import contextlib
@@ -13,9 +13,9 @@ from pathlib import Path
 
 import mesa
 import pytest
+from mesa.experimental.data_collection import DataRecorder
 
 from sim.agents.collector import ClockedCollector
-from sim.agents.compat import clock_of
 from sim.model import AgentError, AllianceModel, Organisation, State, start_of
 from sim.rules.engine.run import Run
 from sim.rules.orders.order_log import OrderRefused
@@ -62,10 +62,10 @@ def test_the_clock_counts_days_and_indexes_the_agent_rows(start):
     reporters = {"stability": "stability", "status": lambda agent: agent.status, "votes": "votes"}
     model = AllianceModel(start, 1, state_class=Counting, agent_reporters=reporters, model_reporters={"date": "date"})
     model.go_to(date(2010, 1, 1))
-    assert clock_of(model) == model.tick > 6000
+    assert model.time == model.tick > 6000
     model.step()
     model.step()
-    assert clock_of(model) == model.tick and model.date == date(2010, 1, 3)
+    assert model.time == model.tick and model.date == date(2010, 1, 3)
     rows = model.datacollector.get_agent_vars_dataframe()
     assert sorted(set(rows.index.get_level_values(0))) == [0, model.tick - 1, model.tick]
     kazakhstan = rows.loc[model.tick, model.state("KAZ").unique_id]
@@ -121,7 +121,6 @@ def test_a_form_may_send_numbers_as_text(start):
             AllianceModel(start, seed=seed)
 
 
-@pytest.mark.skipif(not hasattr(mesa.Model, "scenario"), reason="Mesa has scenarios of its own from 3.5 on")
 def test_solaras_reset_keeps_the_scenario_and_the_parameters():
     from mesa.experimental.scenarios import Scenario
     from mesa.visualization.solara_viz import _build_model_init_kwargs
@@ -178,7 +177,7 @@ def test_stepping_goes_on_after_an_agent_has_failed(start):
     with pytest.raises(AgentError):
         model.step()
     model.step()
-    assert clock_of(model) == model.tick == 1
+    assert model.time == model.tick == 1
 
 
 def test_a_misspelt_agent_reporter_is_an_error(start):
@@ -194,10 +193,7 @@ def test_a_subclass_may_take_longer_steps(start):
     model = TwoDays(start, 1)
     for _ in range(5):
         model.step()
-    assert (model.tick, clock_of(model)) == (10, 5)
-
-
-with_events = pytest.mark.skipif(not hasattr(mesa.Model, "schedule_event"), reason="events can be scheduled from Mesa 3.5 on")
+    assert (model.tick, model.time) == (10, 5)
 
 
 def stepped_and_jumped(make, days):
@@ -208,7 +204,6 @@ def stepped_and_jumped(make, days):
     return stepped, jumped
 
 
-@with_events
 @pytest.mark.parametrize("is_observed", [False, True])
 def test_events_of_any_time_and_priority_see_the_same_under_go_to_as_under_step(start, is_observed):
     from mesa.time import Priority
@@ -244,7 +239,6 @@ def test_events_of_any_time_and_priority_see_the_same_under_go_to_as_under_step(
     assert (7.5, 7) in stepped.seen and (5, 4) in stepped.seen and (5, 5) in stepped.seen
 
 
-@with_events
 @pytest.mark.parametrize(("time", "days"), [(10, 10), (10.5, 10), (0.5, 0)])
 def test_an_event_that_clears_running_stops_go_to_where_it_stops_stepping(start, time, days):
     class Halting(AllianceModel):
@@ -267,7 +261,6 @@ def test_an_agent_that_clears_running_stops_go_to_where_it_stops_stepping(start)
     assert jumped.tick == stepped.tick < 400
 
 
-@with_events
 def test_go_to_executes_scheduled_events_on_their_days(start):
     model, days = AllianceModel(start, 1, collect=False), []
 
@@ -295,12 +288,12 @@ def test_no_name_hides_one_of_mesas_by_accident():
     of_models = {"__getstate__", "__setstate__", "_wrapped_step", "observables", "observe", "running", "step", "time"}
     of_agents = {"__init_subclass__", "__setattr__", "_datasets", "remove", "step"}
     of_every_class = {"__init__", "__repr__", "__annotations__", "__parameters__", *vars(type("Empty", (), {}))}
-    of_every_class |= {"__firstlineno__", "__static_attributes__"}
+    of_every_class |= {"__annotate_func__", "__firstlineno__", "__static_attributes__"}
     for kind, base, intended in (
         (AllianceModel, model, of_models),
         (State, mesa.Agent(model), of_agents),
         (Organisation, mesa.Agent(model), of_agents),
-        (ClockedCollector, mesa.DataCollector(), {"collect", "get_model_vars_dataframe", "model_vars"}),
+        (ClockedCollector, mesa.DataCollector(), {"collect", "get_model_vars_dataframe"}),
     ):
         assert own_names(kind) & set(dir(base)) - intended - of_every_class == set(), kind
 
@@ -314,10 +307,6 @@ def test_observe_takes_a_state_and_passes_mesas_form_on(start):
     assert model.observe(state="KAZ").names == model.observe(model.state("KAZ")).names
     with pytest.raises(TypeError, match=r"call observe\(state\)"):
         model.observe()
-    if not hasattr(mesa.Model, "observe"):
-        with pytest.raises(TypeError, match=r"Mesa 3\.5 or later"):
-            model.observe("time", "changed", note)
-        return
     model.observe("time", "changed", note)
     model.observe("time", signal_type="changed", handler=note)
     model.observe(observable_name="time", signal_type="changed", handler=note)
@@ -327,9 +316,8 @@ def test_observe_takes_a_state_and_passes_mesas_form_on(start):
 
 def recording(model):
     """Attach a `DataRecorder` that notes `tick` every day, and return it."""
-    recorders = pytest.importorskip("mesa.experimental.data_collection", reason="Mesa has recorders from 3.5 on")
     model.data_registry.track_model(model, "days", "tick")
-    return recorders.DataRecorder(model, {"days": {"interval": 1}})
+    return DataRecorder(model, {"days": {"interval": 1}})
 
 
 def recorded_days(recorder):
@@ -358,12 +346,11 @@ def test_an_observed_clock_waits_for_a_day_that_failed(start):
     recorder = recording(model)
     with pytest.raises(AgentError):
         model.go_to(date.fromordinal(model.day + 3))
-    assert clock_of(model) == model.tick == 0
+    assert model.time == model.tick == 0
     model.run_for(3)
     assert recorded_days(recorder) == [0, 1, 2]
 
 
-@pytest.mark.skipif(not hasattr(mesa.Model, "__setstate__"), reason="this Mesa cannot copy its subscribers")
 def test_a_copy_of_a_recorded_model_has_its_own_recorder(start):
     model = AllianceModel(start, 1)
     model.recorder = recording(model)

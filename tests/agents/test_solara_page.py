@@ -1,5 +1,6 @@
 """The example page with sliders, in a real browser."""
 
+import re
 import socket
 import subprocess
 import sys
@@ -59,4 +60,4 @@ def test_steps_sliders_and_agents_change_the_run(address, tmp_path):
             expect(page.get_by_text(f"{year}-01-01, free rider")).to_be_visible()
         expect(page.locator("img.widget-image")).to_have_count(3)
         page.screenshot(path=tmp_path / "page.png")
-    assert "Traceback" not in (tmp_path / "server.log").read_text()
+    assert not re.search("Traceback|FutureWarning", (tmp_path / "server.log").read_text())

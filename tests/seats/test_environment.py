@@ -170,7 +170,6 @@ def test_a_clone_and_a_save_continue_as_the_original(tmp_path):
         article4_v0.env(seats="RUS").reset(options={"load": tmp_path / "one.article4"})
 
 
-@pytest.mark.skipif(not hasattr(pettingzoo, "make"), reason="this PettingZoo has no registry")
 def test_a_pickled_environment_continues_as_the_original():
     env = play(at_vote(("KAZ", "RUS")), "vote:yes")
     env.step(slots(env)[MORE])

@@ -7,7 +7,7 @@ from grudge import Grudge
 from learner import Learner
 
 from sim.model import AllianceModel, State, start_of
-from sim.viz import AgentPortrayalStyle, Slider, SolaraViz, Text, make_plot_component, make_space_component
+from sim.viz import AgentPortrayalStyle, Slider, SolaraViz, SpaceRenderer, Text, make_plot_component
 
 START = start_of("real-timeline")  # loaded once, so that a new run begins at once
 THEORIES = {"built-in": State, "grudge": Grudge, "free rider": FreeRider, "learner": Learner}
@@ -46,11 +46,15 @@ def slider(name, label, low, high):
     return Slider(label, float(START.setting.parameters[name][0]), low, high, 0.1)
 
 
+model = YearByYear()
+renderer = SpaceRenderer(model, backend="matplotlib").setup_agents(portray)
+renderer.post_process = label_map
+renderer.draw_agents()
 page = SolaraViz(
-    YearByYear(),
+    model,
+    renderer,
     components=[
         status,
-        make_space_component(portray, post_process=label_map),
         make_plot_component(["credibility", "cohesion"]),
         make_plot_component("members"),
     ],

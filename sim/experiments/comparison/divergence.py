@@ -5,10 +5,10 @@ between the scenarios matters. The change itself is not a consequence, and is ig
 differently with their direct effects, and all scripted amendments and messages.
 """
 
+import datetime
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from datetime import date
 from itertools import islice
 from typing import NamedTuple
 
@@ -43,9 +43,9 @@ class Difference(NamedTuple):
     in_second: bool
 
     @property
-    def date(self) -> date:
+    def date(self) -> datetime.date:
         """The day as a date."""
-        return date.fromordinal(self.day)
+        return datetime.date.fromordinal(self.day)
 
 
 class Divergence(NamedTuple):
@@ -175,9 +175,9 @@ class DivergenceDates(NamedTuple):
 
     seeds: int
     parted: int
-    early: date | None
-    middle: date | None
-    late: date | None
+    early: datetime.date | None
+    middle: datetime.date | None
+    late: datetime.date | None
 
 
 def when(found: Sequence[Divergence]) -> DivergenceDates:
@@ -186,4 +186,4 @@ def when(found: Sequence[Divergence]) -> DivergenceDates:
     if not days:
         return DivergenceDates(len(found), 0, None, None, None)
     quantiles = np.quantile(days, (0.1, 0.5, 0.9), method="lower")
-    return DivergenceDates(len(found), len(days), *(date.fromordinal(int(day)) for day in quantiles))
+    return DivergenceDates(len(found), len(days), *(datetime.date.fromordinal(int(day)) for day in quantiles))

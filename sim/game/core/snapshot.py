@@ -1,6 +1,6 @@
 """A copy of one day's world state, which screens can read while the simulation continues."""
 
-from datetime import date
+import datetime
 
 import numpy as np
 
@@ -28,9 +28,9 @@ class Snapshot:
         self._open_rows: dict[str, np.ndarray] = {}
 
     @property
-    def date(self) -> date:
+    def date(self) -> datetime.date:
         """The day of the snapshot."""
-        return date.fromordinal(self.day)
+        return datetime.date.fromordinal(self.day)
 
     def state(self, column: str, code: str) -> float:
         """Return a field of the state with the id `code` (`sim.rules.world.tables.polity.STATES`)."""

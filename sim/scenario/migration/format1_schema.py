@@ -2,10 +2,9 @@
 
 from collections.abc import Iterator
 from functools import cache
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, TypedDict
 
 from pydantic import ConfigDict, Field, TypeAdapter, ValidationError
-from typing_extensions import TypedDict
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.migration.format1_law import DEFAULTS, MATTERS

@@ -131,7 +131,7 @@ def _games_in(path: Path, header: Header, cases: list[Case]) -> dict[str, GameRe
     return other.games
 
 
-def _played(tasks: list[Task], jobs: int) -> Generator[tuple[Task, GameResult], None, None]:
+def _played(tasks: list[Task], jobs: int) -> Generator[tuple[Task, GameResult]]:
     """Yield each task with its result as it ends. After a failure, the games in progress are finished but no more are begun."""
     if jobs == 1 or len(tasks) <= 1:
         yield from ((task, play(task)) for task in tasks)

@@ -8,8 +8,8 @@
 set -euo pipefail
 
 NEWEST_PYTHON=${NEWEST_PYTHON:-3.15}
-OLDEST_PYTHON=3.11
-WINDOWS_PYTHON=3.12
+OLDEST_PYTHON=3.14
+WINDOWS_PYTHON=3.14
 PARTS=(windows windows-window wayland lowest newest)
 WIDTH=1280 HEIGHT=800  # points; the same as SIZE in tests/gui/window.py
 
