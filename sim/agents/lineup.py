@@ -117,13 +117,13 @@ def _portable(own: type[State]) -> Any:
     return own
 
 
-def record_of(own: type[State]) -> dict[str, Any]:
+def record_of(own: type[State], further_settings: Mapping[str, str] | None = None) -> dict[str, Any]:
     """Return a class's name, source and settings, with a digest of them. The source that defines the class comes first.
 
     Raises UserCodeError for too long a source.
     """
     sources: dict[str, str] = {}
-    settings: dict[str, str] = {}
+    settings = dict(further_settings or {})
     for base in _bases(own):
         sources |= sources_of(base) or {NO_FILE: _methods_source(base) + sources.get(NO_FILE, "")}
         settings = Settings().of_class(base) | settings
@@ -145,7 +145,7 @@ def _methods_source(base: type) -> str:
     """Return what can be recovered of a class without a file. Notebooks keep the source of methods; a prompt does not."""
     lines = [f"class {base.__name__}({', '.join(parent.__name__ for parent in base.__bases__)}):\n"]
     for name, method in vars(base).items():
-        if inspect.isfunction(method):
+        if inspect.isfunction(method) and name != "__annotate_func__":  # Python makes that one
             try:
                 lines.append(inspect.getsource(method))
             except OSError:

@@ -37,12 +37,16 @@ def open_atomically(path: Path) -> Generator[BinaryIO]:
         require_not_input(path)
     # No other writer uses this name, and it is short enough for any file system.
     part = path.with_name(f".{path.name[:NAME_LENGTH]}.{os.urandom(4).hex()}{TEMPORARY}")
+    file = None
     try:
         with atomic_save(str(path), part_file=part.name) as file:
             yield cast("BinaryIO", file)
     except BaseException as failure:
+        if file is not None:  # on a full disk, `atomic_save` leaves it there, and open
+            with suppress(OSError):
+                file.close()
         with suppress(OSError):
-            part.unlink()  # `atomic_save` leaves it on a full disk
+            part.unlink()
         if isinstance(failure, OSError) and failure.errno and failure.filename in (None, os.path.abspath(part), str(path)):
             raise OSError(failure.errno, failure.strerror, str(path)) from None
         raise

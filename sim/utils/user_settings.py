@@ -24,6 +24,8 @@ from sim.utils.user_code import is_users, names_in, source_of
 PRINTABLE = (type(None), numbers.Number, str, bytes, range, enum.Enum, datetime.date, datetime.timedelta)
 LONGEST = 200
 """Characters of a value that are recorded. A digest stands for the rest."""
+MESAS_OWN = "_datasets"
+"""An attribute that Mesa gives every class of agents. It is no setting of the user's."""
 
 
 class Variable(NamedTuple):
@@ -53,7 +55,7 @@ class Settings:
             if is_method and function.__module__ == own.__module__:
                 for outer, text in self._read_by(function):
                     found[outer if found.get(outer, text) == text else f"{name}.{outer}"] = text
-            elif not name.startswith(("__", "_abc_")) and not inspect.ismemberdescriptor(value):
+            elif not name.startswith(("__", "_abc_")) and name != MESAS_OWN and not inspect.ismemberdescriptor(value):
                 found[name if name not in found else f"self.{name}"] = self._variable(own, name)
         if is_outermost:
             self._open.remove(id(own))

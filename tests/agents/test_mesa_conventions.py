@@ -288,7 +288,7 @@ def test_no_name_hides_one_of_mesas_by_accident():
     of_models = {"__getstate__", "__setstate__", "_wrapped_step", "observables", "observe", "running", "step", "time"}
     of_agents = {"__init_subclass__", "__setattr__", "_datasets", "remove", "step"}
     of_every_class = {"__init__", "__repr__", "__annotations__", "__parameters__", *vars(type("Empty", (), {}))}
-    of_every_class |= {"__annotate_func__", "__firstlineno__", "__static_attributes__"}
+    of_every_class |= {"__annotate_func__", "__annotations_cache__", "__firstlineno__", "__static_attributes__"}
     for kind, base, intended in (
         (AllianceModel, model, of_models),
         (State, mesa.Agent(model), of_agents),

@@ -43,12 +43,14 @@ def test_bad_lines_get_one_error_each_and_the_game_goes_on(tmp_path):
         b'{"do": "play", "move": ': "line 4 was ignored: it is not JSON (expecting value at column 23)",
         b"\xff\xfe": "not UTF-8",
         b"[1]": 'under "do"',
-        b"[" * 50_000: "nested too deeply",
+        b"[" * 50_000: "line 7 was ignored: it is n",  # "nested too deeply" or "not JSON", by the size of the stack
         b"x" * 200_000: "longer than 65,536 bytes",
         b'{"do": "look", "id": NaN}': '"id" is neither',
         b'{"do": "resign"}': "the requests are start, look, play",
         b'{"do": "play", "move": 3}': '"move": input should be a valid string',
         b'{"do": "save", "path": "elsewhere"}': "its arguments are title",
+        b'{"do": "play", "move": ' + b"[" * 30_000 + b"]" * 30_000 + b"}": "",
+        b'{"do": "look", "id": ' + b"1" * 5_000 + b"}": "a number with too many digits",
     }
     sink = io.BytesIO()
     json_lines.serve(server_in(tmp_path), io.BytesIO(b"\n".join([*bad, b"", b'{"do": "start", "id": "\\ud800"}'])), sink)

@@ -96,6 +96,7 @@ def matching(records: "Sequence[Record]", agents: Agents) -> list[Entry] | None:
     from sim.agents.lineup import record_of
     from sim.agents.state_classes import check_class
     from sim.experiments.batch.agent_privacy import slow_digest
+    from sim.utils.user_settings import MESAS_OWN
 
     by_digest = {}
     for own in (_loaded(entry.own) for entry in entries_of(agents)):
@@ -103,8 +104,9 @@ def matching(records: "Sequence[Record]", agents: Agents) -> list[Entry] | None:
             check_class(own)
         except (TypeError, ValueError) as error:
             raise UserCodeError(str(error)) from None
-        digest = record_of(own)["sha256"]
-        by_digest[digest] = by_digest[slow_digest(digest)] = own
+        for further in ({}, {MESAS_OWN: "{}"}):  # results up to format 7 count it as a setting if they were made with Mesa 3.5
+            digest = record_of(own, further)["sha256"]
+            by_digest[digest] = by_digest[slow_digest(digest)] = own
     if any(record["sha256"] not in by_digest for record in records):
         return None
     return [Entry("", state, by_digest[record["sha256"]]) for record in records for state in record["states"] or [REST]]

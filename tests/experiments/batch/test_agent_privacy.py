@@ -1,5 +1,7 @@
 """A record shows numbers and the texts of the class's own file. Of the rest it only notices a change."""
 
+import hashlib
+import json
 import subprocess
 import sys
 
@@ -7,6 +9,7 @@ import pytest
 
 from sim.agents.lineup import record_of
 from sim.experiments.batch.agent_privacy import WITHHELD, shareable
+from sim.experiments.drivers.agents import matching
 from sim.utils.user_code import load_object
 
 SOURCE = 'class Rule:\n    value = "yes", b"raw", Mood.CALM\n'
@@ -58,3 +61,12 @@ def test_of_a_script_only_the_class_is_recorded(tmp_path):
     (tmp_path / "study.py").write_text(SCRIPT)
     printed = subprocess.check_output([sys.executable, tmp_path / "study.py"], text=True)
     assert "planted" not in printed and "return self.weight" in printed and "'weight': '2.5'" in printed
+
+
+def test_an_agent_matches_its_record_of_0_7_0_under_either_mesa(tmp_path):
+    source = "from sim.model import State\nclass Rule(State):\n    key = 1\n"
+    (tmp_path / "rule.py").write_text(source)
+    for settings in ({"key": "1"}, {"key": "1", "_datasets": "{}"}):
+        digest = hashlib.sha256(json.dumps(["Rule", [source], settings], sort_keys=True).encode()).hexdigest()
+        (entry,) = matching([{"states": ["KAZ"], "sha256": digest}], f"{tmp_path}/rule.py:Rule")
+        assert entry.own.key == 1

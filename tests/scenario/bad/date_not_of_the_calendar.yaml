@@ -1,4 +1,4 @@
-# expect: date_not_of_the_calendar.yaml:36:9: error: events.raid.at: 2000-02-30 is not a day of the Gregorian calendar (day is out of range for month) [bad-value]
+# expect: date_not_of_the_calendar.yaml:36:9: error: events.raid.at: 2000-02-30 is not a day of the Gregorian calendar (day 30 must be in range 1..29 for month 2 in year 2000) [bad-value]
 format: 2
 id: broken
 title: {en: "Broken"}

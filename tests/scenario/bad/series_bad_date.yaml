@@ -1,4 +1,4 @@
-# expect: series_bad_date.yaml:15:28: error: "2001-02-30" is not allowed here: day is out of range for month [bad-key]
+# expect: series_bad_date.yaml:15:28: error: "2001-02-30" is not allowed here: day 30 must be in range 1..28 for month 2 in year 2001 [bad-key]
 format: 2
 id: broken
 title: {en: "Broken"}
