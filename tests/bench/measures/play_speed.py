@@ -14,7 +14,6 @@ from bench.measures.figure import Figure, scaled, table
 from sim.game.turns.baselines import RandomPlayer
 from sim.game.turns.questions import KINDS
 from sim.game.turns.table import Table
-from sim.seats import article4_v0
 from sim.seats.pages import MORE
 
 STARTS = (("KAZ",), ("KAZ", "RUS"))
@@ -66,6 +65,8 @@ def timed(play: Callable[[], str]) -> tuple[float, str]:
 
 def measure_play_speed(scale: float) -> dict[str, Figure]:
     """Time the same random games at a table and in the environment."""
+    from sim.seats import article4_v0  # PettingZoo does not install on every Python
+
     games, repeats, rows = scaled(4, scale), scaled(2, scale), []
     for mode, ask in MODES.items():
         steps, seconds = 0, [0.0, 0.0]
