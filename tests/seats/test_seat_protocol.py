@@ -7,6 +7,8 @@ import re
 import signal
 import subprocess
 import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import anyio
@@ -43,21 +45,34 @@ def test_bad_lines_get_one_error_each_and_the_game_goes_on(tmp_path):
         b'{"do": "play", "move": ': "line 4 was ignored: it is not JSON (expecting value at column 23)",
         b"\xff\xfe": "not UTF-8",
         b"[1]": 'under "do"',
-        b"[" * 50_000: "line 7 was ignored: it is n",  # "nested too deeply" or "not JSON", by the size of the stack
+        b"[" * 50_000: "nested too deeply",
         b"x" * 200_000: "longer than 65,536 bytes",
         b'{"do": "look", "id": NaN}': '"id" is neither',
         b'{"do": "resign"}': "the requests are start, look, play",
         b'{"do": "play", "move": 3}': '"move": input should be a valid string',
         b'{"do": "save", "path": "elsewhere"}': "its arguments are title",
-        b'{"do": "play", "move": ' + b"[" * 30_000 + b"]" * 30_000 + b"}": "",
+        b'{"do": "play", "move": ' + b"[" * 30_000 + b"]" * 30_000 + b"}": "nested too deeply",
         b'{"do": "look", "id": ' + b"1" * 5_000 + b"}": "a number with too many digits",
     }
     sink = io.BytesIO()
-    json_lines.serve(server_in(tmp_path), io.BytesIO(b"\n".join([*bad, b"", b'{"do": "start", "id": "\\ud800"}'])), sink)
+    source = io.BytesIO(b"\n".join([*bad, b"", b'{"do": "start", "id": "\\ud800"}']))
+    usual = threading.stack_size(2**20)  # how deep Python parses depends on the stack
+    try:
+        with ThreadPoolExecutor(1) as thread:
+            thread.submit(json_lines.serve, server_in(tmp_path), source, sink).result()
+    finally:
+        threading.stack_size(usual)
     *errors, last = map(json.loads, sink.getvalue().splitlines())
     for reply, message in zip(errors, bad.values(), strict=True):
         assert not reply["ok"] and message in reply["text"]
     assert last["ok"] and last["id"] == "\ud800" and APPEAL in last["moves"]
+
+
+def test_a_deeply_nested_argument_is_refused_on_a_large_stack_too(tmp_path):
+    line, sink = b'{"do": "play", "move": ' + b"[" * 30_000 + b"]" * 30_000 + b"}", io.BytesIO()
+    json_lines.serve(server_in(tmp_path), io.BytesIO(line), sink)
+    reply = json.loads(sink.getvalue())
+    assert not reply["ok"] and re.search('nested too deeply|"move": input should be a valid string', reply["text"])
 
 
 def test_a_client_chooses_what_the_user_left_open(tmp_path):
