@@ -30,6 +30,7 @@ nav:
       - programs.md
   - Write:
       - first-scenario.md
+      - treaty.md
       - scenarios.md
       - playable-scenarios.md
       - mods.md

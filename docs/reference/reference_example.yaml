@@ -92,6 +92,7 @@ organisations:
       term: {years: 5, renewed_by: signature}
       ratification: {months: 6}
       exit_months: 6
+      force: {readiness: 0.8}
 clauses:
   tax:
     organisation: PACT

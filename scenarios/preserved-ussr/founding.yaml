@@ -18,6 +18,7 @@ events:
     narrative: "a separate Collective Security Treaty was signed at Tashkent"
     at: 1992-05-15
     do:
+      # article4: ignore[change-undone] Uzbekistan leaves in the source too
       - sign: {organisation: CSTO, states: [ARM, KAZ, KGZ, RUS, TJK, UZB]}
       - amend: {organisation: CSTO, set: {ratification: {months: 5}}}
 

@@ -8,6 +8,8 @@ templates:
 events:
   songhua-2013:
     crisis:
+      delimited: true
+      clarity: 0.1  # the charter covers the war, so the allies' doubt is about who began it
       enough: 1.0
       men: 19500
       troops: militia

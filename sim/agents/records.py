@@ -7,6 +7,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.narration.claims import case_name
+from sim.narration.motions import holdout_of
 from sim.narration.sentences import NOTHING_KNOWN, Asked, sentence
 from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
@@ -31,6 +32,7 @@ class Motion(NamedTuple):
     """An open motion before a council.
 
     A ruling has a `claim`, `attack` or `meddling`. Its `instrument` is then the troops that it would make lawful.
+    `holdout` is the member for whose vote its `burden` was lowered.
     """
 
     serial: int
@@ -44,6 +46,7 @@ class Motion(NamedTuple):
     burden: float
     deadline: datetime.date
     claim: str | None = None
+    holdout: str | None = None
 
     def _repr_html_(self) -> str:
         """Return a notebook table with the measure, its target and the voting deadline."""
@@ -109,6 +112,7 @@ def motion_from_row(row: np.record, names: Names) -> Motion:
         float(row.burden),
         datetime.date.fromordinal(int(row.deadline)),
         case_name(row.claim),
+        holdout_of(row, names),
     )
 
 

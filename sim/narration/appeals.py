@@ -18,7 +18,7 @@ from sim.narration.templates import fill_template
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import kinds
 from sim.scenario.models.name_index import Names
-from sim.utils.language.messages import translatable
+from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import list_names, translate, translate_plural
 
 ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
@@ -61,6 +61,7 @@ OPPOSES = translatable((
     "{state} {state:sg=opposes|pl=oppose} the claim because {reason}",
 ))  # fmt: skip
 """Templates (request, claim) for the reason of the firmest objector."""
+REDUCED = Message("{granted}, reduced because {state} would block the whole")
 OTHER_MOTIONS = translatable(("{whose} approves {motion}", "{whose} does not approve {motion}"), context="chronicle")
 """Templates (adopted, rejected) for votes that have none of their own."""
 
@@ -163,6 +164,11 @@ class AppealSummary:
         """Return the rulings that upheld a claim."""
         return [one for one in self.own_rungs() if one.ruling.claim and one.ruling.verdict in ADOPTED]
 
+    def holdout(self) -> str:
+        """Return the name of the member for whose vote the granted help was reduced, or ""."""
+        rows = (one.ruling for one in self.own_rungs() if one.ruling.verdict in ADOPTED and one.ruling.instrument == self.granted)
+        return next((self.state(int(row.holdout) - 1) for row in rows if row.holdout), "")
+
     def claim_words(self, one: Ruling) -> str:
         """Describe a ruling on a claim, naming a few objectors if they stopped it."""
         row, against = one.ruling, objectors(one, self.names, self.language)
@@ -180,7 +186,8 @@ class AppealSummary:
         """Return the sentence. `over` is the last day of the crisis, or None while it continues."""
         clauses = [*self.failures()] if self.asked or (self.has_mandate and self.host_agrees is not False) else []
         if not self.asked:
-            return self.tabled_words(clauses) if self.chair >= 0 else self.unasked_words(clauses)
+            text, holdout = self.tabled_words(clauses) if self.chair >= 0 else self.unasked_words(clauses), self.holdout()
+            return self.translate(REDUCED, granted=text, state=holdout) if holdout else text
         who = self.state(self.who)
         if self.asked == kinds.CONSULTATION:
             return self.translate(
@@ -193,6 +200,8 @@ class AppealSummary:
         elif over is not None and self.day < over <= self.granted_on and self.granted >= kinds.MISSION:
             is_late = over < self.granted_on
             when = self.translate("{when}, after the crisis has ended" if is_late else "{when}, as the crisis ends", when=when)
+        if holdout := self.holdout():
+            when = self.translate(REDUCED, granted=when, state=holdout)
         values = {"who": who, "whose": self.addressee(), "help": instrument_words(self.asked, self.language), "when": when}
         if self.granted == self.asked and not clauses:
             if self.asked in SEVERAL:

@@ -41,15 +41,19 @@ TITLES = translatable({
     "abstention_counts": "abstentions {on}", "veto": "veto {on}", "great_powers_veto": "great powers' veto {on}",
     "aggressor_barred": "aggressor barred {on}", "organ": "who decides {on}", "measures": "what is allowed {on}",
     "rung": "rank of a measure: {on}", "dissent": "noes that do not block troops",
+    "force_men": "men of the rapid reaction force", "force_readiness": "readiness of the rapid reaction force",
+    "force_station": "station of the rapid reaction force",
 }, context="clause")  # fmt: skip
 
 SENTENCES = translatable({
     "evidence": "a threat counts as foreign above {n} evidence", "arbiter": "mandates are issued by {n}",
     "ratification_needed": "the treaty needs {n} ratifications", "session_month": "the yearly session is held in month {n}",
-    "contestable": "the council may rule that {n}", "leader_pays": "the leading power pays {n} of a deployment",
+    "contestable": "the council may rule that {n}", "leader_pays": "the leading power pays {n} of units and deployments",
     "observers_may": "observers may ask for {n}", "partners_may": "partners may ask for {n}", "needs": "help {on} requires {n}",
     "majority": "a majority vote {on} needs {n} of the votes", "quorum": "{n} of members must attend a vote {on}",
     "veto": "{n} has a veto {on}", "organ": "organ {n} decides {on}", "rung": "{on} is step {n} on the ladder of measures",
+    "force_men": "the rapid reaction force has {n} men", "force_readiness": "{n} of the rapid reaction force can leave at once",
+    "force_station": "the station of the rapid reaction force is {n}",
 }, context="clause")  # fmt: skip
 """Sentences for clauses that hold a number, a name or a list."""
 UNSET = translatable({
@@ -57,13 +61,17 @@ UNSET = translatable({
     "veto": "no state has a veto of its own {on}", "organ": "the usual organ decides {on}",
     "needs": "the usual conditions of help apply {on}", "measures": "the general rule applies {on}",
     "rung": "{on} is not among the council's measures",
+    "force_men": "the rapid reaction force has the men of its units",
+    "force_readiness": "each unit of the rapid reaction force keeps its own readiness",
+    "force_station": "each unit of the rapid reaction force keeps its own station",
 }, context="clause")  # fmt: skip
 """Sentences for the value that stands for none or for the default."""
 EMPTY = translatable({
     "observers_may": "observers may ask for nothing", "partners_may": "partners may ask for nothing",
-    "needs": "help {on} requires nothing",
+    "needs": "help {on} requires nothing", "force_men": "there is no rapid reaction force",
 }, context="clause")  # fmt: skip
 """Sentences for an empty list."""
+AT_HOME = Message("each unit of the rapid reaction force stands in its own country", context="clause")
 ALL_DECIDE = Message("all members decide {on}", context="clause")
 NOTHING = Message("nothing", context="clause")
 TROOPS = translatable(("no troops {on}", "troops may be sent {on}"), context="clause")

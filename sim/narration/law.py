@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
+from sim.narration.levers import describe_cover, describe_force
 from sim.narration.names import UNSET_VALUES, describe_clause, display_name, sentence_case
 from sim.rules.compiler import call
 from sim.rules.judgement.terms import can_block
@@ -11,11 +12,12 @@ from sim.rules.orders.citations import citation
 from sim.rules.vocab import kinds, law
 from sim.rules.vocab.number_format import percent
 from sim.rules.world.buffer import StateBuffer
-from sim.rules.world.facts import power_in
 from sim.rules.world.law import CLAUSE
-from sim.rules.world.queries import noes_tolerated
+from sim.rules.world.queries import noes_tolerated, power_in
 from sim.scenario.models.amendments import charter_on
 from sim.scenario.models.charters import AGAINST_A_GOVERNMENT
+from sim.scenario.models.effects import bodies
+from sim.scenario.models.effects.organisations import Force
 from sim.scenario.models.name_index import ITS_OWN_RULES, Names
 from sim.scenario.models.schema import Scenario
 from sim.scenario.start import Start
@@ -44,8 +46,8 @@ CASES = translatable({
     "breach": "a member breaks the charter",
 })  # fmt: skip
 NEEDS = {"request": Message("the state's request"), "consent": Message("its consent"), "mandate": Message("a mandate")}
-LEFT_OUT = ("needs", "ratification_months", "ratification_needed")
-"""General clauses that are stated with the cases, or that concern only the founding."""
+LEFT_OUT = ("needs", "force_men", "force_readiness", "force_station", "ratification_months", "ratification_needed")
+"""General clauses that are stated with the cases or the levers, or that concern only the founding."""
 ZERO_IS_NONE = ("term_years", "arrears_years", "chair_months", "secretary_years")
 CITED_AS = {
     "other_alliances": "other_alliances", "peace": "peace", "base_consent": "foreign_base", "term_years": "term",
@@ -84,15 +86,17 @@ class RuleInForce(NamedTuple):
 
 
 class CharterText(NamedTuple):
-    """A charter as sentences with their articles: how its council votes, what it may do, and its other clauses."""
+    """A charter as sentences: its three levers, and with their articles its votes, its powers and its other clauses."""
 
+    levers: list[str]
     votes: list[str]
     powers: list[str]
     clauses: list[str]
 
     def format_sections(self, language: str) -> list[str]:
-        """Return the lines of three lists with their headings."""
+        """Return the lines of the lists with their headings."""
         titles = (
+            Message("The treaty in brief:"),
             Message("How the council votes:"),
             Message("What it may do (anything else is unlawful):"),
             Message("Other clauses:"),
@@ -156,7 +160,13 @@ class CharterDescriber(NamedTuple):
             translate("on {matters}: {rule}", language, matters=list_messages(names), rule=rule)
             for rule, names in matters.items()
         ]
-        return CharterText(votes, [*map(self._describe_power, law.CASES)], [*self._describe_clauses()])
+        levers = (
+            Message("what is covered: {}", describe_cover(self.space.world, self.index)),
+            Message("who decides on troops: {}", self.describe_voting(kinds.USE_OF_FORCE)),
+            Message("what goes: {}", describe_force(self.space.world, self.index, self.names)),
+        )
+        powers = [*map(self._describe_power, law.CASES)]
+        return CharterText([*map(self._translate, levers)], votes, powers, [*self._describe_clauses()])
 
     def describe_voting(self, matter: int) -> Message:
         """Return the voting rule on one of `kinds.MATTERS`, with all vetoes and the organ that decides."""
@@ -236,4 +246,9 @@ def describe_charter_on(start: Start, organisation: str, day: date) -> CharterTe
     rows, world = law_of(charter_on(start.scenario, organisation, day), start.names), space.world
     world.charters[index], world.procedures[index] = rows.charter[0], rows.procedures
     world.powers[index], world.rungs[index] = rows.powers, rows.rungs
+    world.now["day"] = day.toordinal()
+    dated = (event for event in start.scenario.events.values() if event.at and event.at <= day and event.requires != "false")
+    for body in (body for event in dated for body in bodies(event.do)):
+        if isinstance(body, Force) and body.organisation == organisation:
+            world.organisations["peacekeepers_created" if body.kind == "peacekeepers" else "force_created"][index] = 1
     return CharterDescriber(space, start.scenario, start.names, index, day.toordinal()).describe()

@@ -43,6 +43,7 @@ SMALL = frozenset({
 TOGETHER = frozenset({
     kinds.E_SIGNED, kinds.E_NOT_SIGNED, kinds.E_RENEWED, kinds.E_NOT_RENEWED, kinds.E_JOINED, kinds.E_LEFT, kinds.E_OBSERVER,
     kinds.E_PARTNER, kinds.E_SESSION_BOYCOTTED, kinds.E_STOPPED_DUES, kinds.E_VOTE_LOST, kinds.E_FROZE, kinds.E_NOTICE,
+    kinds.E_RATIFICATION_REFUSED,
 })  # fmt: skip
 """Event kinds that are merged into one line when several states do the same on one day."""
 ALARM = ("whom", "subject", "detail")

@@ -91,8 +91,20 @@ def asked_words(matter: int, instrument: int, target: int, names: Names) -> str:
     return translate("{matter} of {state}", language, matter=name, state=state) if target >= 0 else name
 
 
+def holdout_of(row: np.record, names: Names) -> str | None:
+    """Return the id of the member for whose vote a row of `proposals` or `rulings` was reduced."""
+    return names.states[int(row.holdout) - 1] if row.holdout else None
+
+
 def describe_motion(row: np.record, names: Names) -> str:
     """Describe a row of `proposals` or `rulings`: "suspension of Russia", "material aid for Armenia"."""
+    if not row.holdout:
+        return _whole_motion(row, names)
+    holdout = state_in_sentence(names, int(row.holdout) - 1, names.language)
+    return translate("{motion} (reduced to win over {state})", names.language, motion=_whole_motion(row, names), state=holdout)
+
+
+def _whole_motion(row: np.record, names: Names) -> str:
     matter, subject, target, language = int(row.matter), int(row.subject), int(row.target), names.language
     if row.claim:
         return translate("a ruling that {finding}", language, finding=finding_words(int(row.claim), target, names, language))
@@ -104,7 +116,10 @@ def describe_motion(row: np.record, names: Names) -> str:
     if row.instrument <= 0 and matter == kinds.MEMBERSHIP and subject in SEATS:
         return translate(SEATS[subject], language, state=state_or(names, target))
     if row.instrument <= 0 and matter == kinds.AMENDMENT and subject >= 0:
-        return translate("amendment: {clause}", language, clause=describe_clause(subject, float(row.value), names, language))
+        clause = describe_clause(subject, float(row.value), names, language)
+        if row.riders:
+            return translate("amendment: {clause} (further changes: {n})", language, clause=clause, n=int(row.riders))
+        return translate("amendment: {clause}", language, clause=clause)
     if row.instrument <= 0 and matter == kinds.FOREIGN_BASE and 0 <= subject < len(names.bases):
         return base_words(names, subject)
     return asked_words(matter, int(row.instrument), target, names)

@@ -1,5 +1,6 @@
 """Format dates, identifiers and charter clauses for display."""
 
+import math
 from datetime import date
 
 from sim.narration import clause_phrases as wording
@@ -11,7 +12,7 @@ from sim.rules.world.facts import TROOP_MEASURES
 from sim.rules.world.law import CLAUSE, FIRST_DECLARED, clause_name
 from sim.scenario.models.name_index import Names
 from sim.utils.language.grammar import join_names
-from sim.utils.language.translation import list_names, translate, translate_message
+from sim.utils.language.translation import format_number, list_names, translate, translate_message
 
 
 def date_text(day: int) -> str:
@@ -55,7 +56,10 @@ def base_words(names: Names, index: int) -> str:
     return name if any(word in english for word in SITES) else translate("the base {name}", names.language, name=name)
 
 
-UNSET_VALUES = {"veto": -1, "arbiter": -1, "needs": 1 << len(law.NEEDS)}
+UNSET_VALUES = {
+    "veto": -1, "arbiter": -1, "needs": 1 << len(law.NEEDS), "force_men": law.AS_LISTED, "force_readiness": law.AS_LISTED,
+    "force_station": law.AT_HOMES,
+}  # fmt: skip
 """The value that stands for none or for the default, where it is not 0."""
 
 
@@ -97,7 +101,7 @@ def describe_clause(clause: int, value: float, names: Names, language: str = "en
         return translate(CLAUSES[name], language, n=value)
     if name in SETTLED:
         return translate(SETTLED[name][int(value)], language)
-    field, scope, whole = name.rpartition(".")[2], clause_scope(name, language), int(value)
+    field, scope, whole = name.rpartition(".")[2], clause_scope(name, language), math.floor(value)
     if field == "contestable":  # the other cases have no graver one, so their bits mean nothing
         whole &= sum(1 << law.CASES.index(case) for case in law.GRAVER)
     is_of_case, held = name.startswith("in_case_of."), ""
@@ -107,6 +111,8 @@ def describe_clause(clause: int, value: float, names: Names, language: str = "en
         phrase = wording.ALL_DECIDE
     elif field in wording.UNSET and whole == UNSET_VALUES.get(field, 0):
         phrase = wording.UNSET[field]
+    elif field == "force_station" and whole == law.AT_OWNERS:
+        phrase = wording.AT_HOME
     elif field in wording.EMPTY and not whole:
         phrase = wording.EMPTY[field]
     elif field == "measures":
@@ -129,8 +135,10 @@ def held_by(clause: int, value: float, names: Names, language: str) -> str:
     elif field.name == "contestable":
         held = [translate(text, language) for case, text in wording.CONTESTABLE.items() if whole >> law.CASES.index(case) & 1]
         return list_names(held, language)
-    elif field.name in ("veto", "arbiter"):
-        return names.text("states" if field.name == "veto" else "organisations", whole, language)
+    elif field.name in ("veto", "arbiter", "force_station"):
+        return names.text("organisations" if field.name == "arbiter" else "states", whole, language)
+    elif field.unit == "persons":
+        return format_number(value, language)
     else:
         return percent(value) if field.unit in ("share", "index") else f"{value:g}"
     return join_names(held, ("", *[", "] * (len(held) - 1))) if held else translate(wording.NOTHING, language)

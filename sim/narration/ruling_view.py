@@ -4,7 +4,7 @@ import datetime
 from typing import NamedTuple
 
 from sim.narration.claims import case_name
-from sim.narration.motions import describe_motion
+from sim.narration.motions import describe_motion, holdout_of
 from sim.narration.refusals import Ground, ground_of
 from sim.narration.rulings import VoteReason, article_of, headline, reasons, verdict_words
 from sim.rules.engine.run import Ruling
@@ -42,6 +42,8 @@ class RulingView(NamedTuple):
     motion: str
     claim: str | None = None
     is_renewal: bool = False
+    holdout: str | None = None
+    """The member for whose vote the motion was reduced."""
 
     @property
     def date(self) -> datetime.date:
@@ -93,4 +95,5 @@ def decided(ruling: Ruling, names: Names) -> RulingView:
         describe_motion(r, names),
         case_name(r.claim),
         bool(r.business == deals.RENEWAL),
+        holdout_of(r, names),
     )

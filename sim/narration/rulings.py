@@ -6,7 +6,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.narration.claims import Claim, case_name, motive_name
-from sim.narration.motions import describe_motion
+from sim.narration.motions import describe_motion, holdout_of
 from sim.narration.names import date_text, display_name
 from sim.narration.positions.motives import AIMS, MOTIVES
 from sim.narration.positions.reasons import Parties, reason_for
@@ -184,6 +184,7 @@ def as_values(ruling: Ruling, names: Names, article_label: str) -> dict[str, obj
         "asked": kinds.INSTRUMENTS[int(r.sought)],
         "instrument": kinds.INSTRUMENTS[int(r.instrument)],
         "claim": case_name(r.claim),
+        "holdout": holdout_of(r, names),
         "verdict": kinds.VERDICTS[int(r.verdict)],
         "reason": kinds.REASONS[int(r.reason)],
         "article": article_label,

@@ -76,6 +76,7 @@ GROUPS = {
     ),
     "fights": Group("fights:measure_fights", {"fights": VALIDATION}),
     "fronts": Group("fronts:measure_fronts", dict.fromkeys(("front-pace", "front-plans"), VALIDATION)),
+    "designs": Group("treaty:measure_designs", {"designs": "docs/treaty.md"}),
     "build-up": Group("build_up:measure_build_up", {"build-up": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),

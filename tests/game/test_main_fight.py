@@ -23,7 +23,7 @@ SEED = 3
 @pytest.fixture(scope="module")
 def invasion(tmp_path_factory):
     file = tmp_path_factory.mktemp("what-if") / "invasion.yaml"
-    event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}"
+    event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
     file.write_text(f"format: 6\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8")
     return lambda seats, ask: Table.start(str(file), seats, "added-crisis", SEED, ask)
 

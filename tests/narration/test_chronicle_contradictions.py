@@ -41,6 +41,7 @@ def texts(*rows, language="en"):
 def ruling(instrument, verdict, enemy=None):
     values = {"serial": instrument, "day": DAY + 1, "asked_on": DAY, "crisis": 1, "instrument": instrument, "verdict": verdict}
     values |= {"aggressor": free().names.state(enemy), "organisation": 0, "reason": 0, "claim": 0, "last": 1, "no": 0}
+    values |= {"holdout": 0}
     return Ruling(np.rec.array([tuple(values.values())], names=list(values))[0], np.zeros(0))
 
 

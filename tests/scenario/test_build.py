@@ -248,7 +248,7 @@ def test_every_key_of_a_charter_is_a_clause_or_explained():
     """What a change can write is written into the world; the rest is data beside it."""
     written = {key.path.partition(".")[0] for key in KEYS.values()}
     assert set(Charter.model_fields) - written == {"articles", "ladder", "in_case_of", "arbiter", "friends"}
-    assert {field.name for field in CHARTERS.fields} - set(KEYS) == {"arbiter", "observers_may", "partners_may"}
+    assert {field.name for field in CHARTERS.fields} - set(KEYS) == {"arbiter", "force_station", "observers_may", "partners_may"}
 
 
 def test_procedures_are_those_of_the_charter_or_consensus(six):

@@ -253,6 +253,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
         ("map", "pieces", "*", key) for key in ("owner", "control")
     }  # without dates: tests/authoring/checks/test_stray_keys.py
     defines |= {("map", "borders", KEY), ("map", "lands", KEY)}
+    defines |= {("force", "station")}  # the lever looks it up: tests/scenario/test_treaty_levers.py
     defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/scenario/bad/base_on_undeclared_land.yaml
     # `check_history` (sim/scenario/validation/risks.py) only warns of unknown ids under `patrons`, `risk` and `explains`, and
     # those under `reference` are ignored. This is deliberate: a variant that removes a state must still load.

@@ -83,6 +83,10 @@ class FinishedRun(NamedTuple):
         same = self.rows[(self.rows["day"] == row["day"]) & (self.rows["who"] == row["who"])]
         if len(wars := same[(same["kind"] == kinds.E_RUPTURE) & (same["organisation"] == row["organisation"])]):
             return Cause(f"it was at war with its fellow member {names.states[wars[0]['whom']]}")
+        if kinds.E_RATIFICATION_REFUSED in same["kind"]:
+            return Cause("it refused to ratify an amendment that added obligations", None, True)
+        if kinds.E_OUTVOTED_LEAVING in same["kind"]:
+            return Cause("it was outvoted on troops", None, True)
         if vote := self._ruling_on(row):
             is_asked_for = kind == kinds.E_SUSPENDED and vote.ruling.matter == kinds.MEMBERSHIP
             return Cause(("it asked for that; " if is_asked_for else "") + self._vote(vote), None, is_asked_for)

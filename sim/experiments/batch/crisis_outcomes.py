@@ -8,7 +8,7 @@ import polars as pl
 from sim.experiments.batch.council.recorded_events import common_title
 from sim.narration.phrases import with_article
 from sim.narration.script import effects_of
-from sim.rules.vocab import kinds
+from sim.rules.vocab import kinds, theatre
 from sim.scenario.build import Start
 
 PREFIX = "crisis_"
@@ -29,9 +29,10 @@ class Aspect(NamedTuple):
 ASPECTS = {
     "upheld": Aspect("claim upheld", pl.col("ruling") == "upheld", given="the council rules on the claim"),
     "troops": Aspect("troops granted", pl.col("best_response").is_in([kinds.INSTRUMENTS[one] for one in kinds.TROOPS])),
+    "days": Aspect("days until half of the force is there", pl.col("days_to_half"), "days", "a council's force arrives"),
     "lost": Aspect(
         "the target loses land or its government",
-        pl.col("outcome").is_in(["frozen_line", "territory_lost", "government_fallen"]),
+        pl.col("outcome").is_in([theatre.OUTCOMES[one] for one in theatre.LOST_OUTCOMES]),
         given="the crisis is fought",
     ),
     "dead": Aspect("dead", pl.col("dead"), "persons", "the crisis is fought"),

@@ -59,6 +59,8 @@ CRISES = RUN | {
     "best_response": Column("", "the strongest measure that any organisation took"),
     "troops_arrived": Column("", "a force in `deployments` arrived for this crisis, from any organisation"),
     "own_help_arrived": Column("", "troops arrived that an alliance's leading power sent on its own"),
+    "rapid_force_arrived": Column("", "units of a rapid reaction force arrived, under whichever measure"),
+    "days_to_half": Column("days", "from its first day until half of a council's force was in place; null if none ever was"),
     "help_bought": Column("", "the target paid a price in independence for a leading power's own troops"),
     "renewals": Column("count", "votes that kept a council's force in the fight for another term"),
     "mandate_lapsed": Column("", "a vote on such a renewal failed while the fighting went on"),
@@ -69,6 +71,7 @@ CRISES = RUN | {
     ),
     "ended": Column("date", "its last day; null if it outlasted the run"),
     "outcome": Column("", "how the fighting ended, or `running`; null for a crisis without fighting"),
+    "lost": Column("", "the target lost land or its government; null for a crisis without fighting"),
     "dead": Column("persons", "fighters and civilians killed; null for a crisis without fighting"),
     **{
         f"motive_{name}": Column("logit", f"the attacker's motive `{name}`; null unless `risk` is force, clash or war")
@@ -99,6 +102,7 @@ DECISIONS = RUN | {
     "reason": Column("", "why the motion was inadmissible"),
     "article": Column("", "the deciding article, as the organisation cites it on that date"),
     "function": Column("", "the legal function of that article"),
+    "holdout": Column("", "the member for whose vote the request was reduced; null if it was not"),
     "attempt": Column("count", "number of earlier votes on this measure"),
     "last": Column("", "no further vote follows: this is the answer to the appeal"),
     "yes": Column("count", "votes in favour"),
@@ -177,6 +181,7 @@ TABLES: Mapping[str, Mapping[str, Column]] = {
 OF_A_STATE = {
     "member": Column("", "the state is a member of the organisation in focus at the end"),
     "status": Column("", "the state's membership status in the organisation in focus; `ended` if it no longer exists"),
+    "refusal": Column("share", "the chance that the state would refuse the terms at the end, in place of a plain treaty"),
     "vote": Column("", "the state's vote; null if it was not on the council"),
     "p": Column("share", "the probability that the state would vote yes"),
     "why": Column("", "the motive that explains the state's vote; null if the built-in judgement did not cast one"),

@@ -10,7 +10,14 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.experiments.batch.council import counts
-from sim.experiments.batch.council.counts import arrivals_of, invocations, on_force, requests_for, rulings_that
+from sim.experiments.batch.council.counts import (
+    arrivals_of,
+    invocations,
+    on_force,
+    rapid_force_arrivals,
+    requests_for,
+    rulings_that,
+)
 from sim.experiments.batch.council.crisis_answers import was_adopted
 from sim.experiments.batch.worker import RunResults
 from sim.rules.vocab import kinds
@@ -161,7 +168,22 @@ STATISTICS: tuple[Statistic, ...] = (
     _count("rapid_force_deployed", "arrivals under the measure `rapid_reaction_force`", arrivals_of(kinds.RAPID_REACTION_FORCE)),
     _count("peacekeepers_asked", "requests for peacekeepers", requests_for(kinds.PEACEKEEPERS)),
     _count("peacekeepers_deployed", "arrivals of peacekeepers", arrivals_of(kinds.PEACEKEEPERS)),
-    _count("rapid_force_served", "arrivals of the rapid reaction force, also in collective defence", counts.rapid_force_arrivals),
+    _count("rapid_force_served", "arrivals of the rapid reaction force, also in collective defence", rapid_force_arrivals()),
+    _count("rapid_force_fought", "arrivals of the rapid reaction force in a fight", rapid_force_arrivals(is_fight=True)),
+    _count("rapid_force_relief", "its arrivals in a crisis without fighting", rapid_force_arrivals(is_fight=False)),
     _count("own_help", "arrivals of a patron's own troops, in any alliance", counts.own_help_arrivals),
     _count("help_bought", "wars in which a state paid for a patron's own troops", counts.help_bought),
+    _count("fights_lost", "fights lost after an appeal", counts.fights_lost),
+    Statistic("unit_cost", "million USD", "mean", "cost of keeping the assigned units", in_all("unit_cost")),
+    Statistic(
+        "money_spent",
+        "million USD",
+        "mean",
+        "cost of the units, the forces sent and a patron's own help to members",
+        lambda d: (d.years["unit_cost"] + d.years["deployment_cost"]).sum(axis=1),
+    ),
+    Statistic(
+        "would_refuse", "states", "mean", "members expected to refuse the terms at the end", lambda d: d.refusals.sum(axis=1)
+    ),
+    _count("members_lost", "members that left, were suspended or were expelled", in_all("members_lost")),
 )

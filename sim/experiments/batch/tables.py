@@ -12,7 +12,14 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.columns import dates, plain, where, where_by_column, words, words_by_column
-from sim.experiments.batch.council.crisis_answers import answers, crisis_of_own_help, crisis_runs, decision_of_forces, was_adopted
+from sim.experiments.batch.council.crisis_answers import (
+    answers,
+    crisis_of_own_help,
+    crisis_runs,
+    decision_of_forces,
+    is_lost,
+    was_adopted,
+)
 from sim.experiments.batch.fronts.columns import front_columns
 from sim.experiments.batch.statistics import STATISTICS, members_at_end
 from sim.experiments.batch.worker import RunResults
@@ -38,6 +45,9 @@ YEARLY = (
     "interoperability",
     "members",
     "drugs_seized",
+    "unit_cost",
+    "deployment_cost",
+    "members_lost",
 )
 """The statistics of a year that `series` holds, as `sim.rules.world.tables.log.YEARS` defines them."""
 REACTIONS = ("none", "withdrew", "held", "pressed_on")
@@ -68,6 +78,7 @@ def runs(lived: RunResults, ids: Names) -> pl.DataFrame:
     inside = members_at_end(lived)
     columns |= _by_state("member", where_by_column(inside, np.broadcast_to(sound[:, np.newaxis], inside.shape)), ids)
     columns |= _by_state("status", words_by_column(np.where(sound[:, np.newaxis], statuses, -1), kinds.SEAT_STATUSES), ids)
+    columns |= _by_state("refusal", [plain(chances) for chances in lived.refusals.T], ids)
     return _frame(columns)
 
 
@@ -98,6 +109,8 @@ def crises(lived: RunResults, ids: Names) -> pl.DataFrame:
         "best_response": words(found.best_response, kinds.INSTRUMENTS),
         "troops_arrived": plain(found.troops_arrived),
         "own_help_arrived": plain(found.own_help_arrived),
+        "rapid_force_arrived": plain(found.rapid_force_arrived),
+        "days_to_half": where(found.days_to_half, ~np.isnan(found.days_to_half)),
         "help_bought": plain(rows["bought"] == 1),
         "price_paid": plain(rows["price"]),
         "renewals": plain(rows["renewals"]),
@@ -106,6 +119,7 @@ def crises(lived: RunResults, ids: Names) -> pl.DataFrame:
         "reaction": words(rows["reaction"], REACTIONS, none=kinds.NO_ESCALATION),
         "ended": dates(rows["ended"]),
         "outcome": words(rows["outcome"], theatre.OUTCOMES),
+        "lost": where(is_lost(rows), rows["outcome"] >= 0),
         "dead": where(rows["dead"], rows["outcome"] >= 0),
     }
     motives = zip(history.ATTACK_MOTIVES, where_by_column(lived.motives, is_attack), strict=True)
@@ -150,6 +164,7 @@ def decisions(lived: RunResults, ids: Names) -> pl.DataFrame:
         "reason": words(rows["reason"], kinds.REASONS, none=kinds.NO_REASON),
         "article": articles(rows, ids),
         "function": words(rows["article"] % law.ELSEWHERE, ("", *law.FUNCTIONS), none=0),
+        "holdout": words(rows["holdout"] - 1, ids.states),
         "attempt": plain(rows["attempt"]),
         "last": plain(rows["last"] == 1),
         **{name: plain(rows[name]) for name in ("yes", "no", "abstain", "absent", "barred")},

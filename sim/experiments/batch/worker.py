@@ -36,6 +36,7 @@ class RunResults(NamedTuple):
     runs: np.ndarray
     years: np.ndarray
     seats: np.ndarray
+    refusals: np.ndarray
     deployments: np.ndarray
     senders: np.ndarray
     kept: np.ndarray
@@ -179,6 +180,7 @@ def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: 
         found.runs[:runs],
         found.years[:runs],
         found.seats[:runs],
+        found.refusals[:runs],
         found.deployments[:runs],
         found.senders[:runs],
         kept,

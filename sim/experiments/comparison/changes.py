@@ -7,14 +7,19 @@ from pydantic import BaseModel
 from pydantic_core import to_jsonable_python
 
 from sim.experiments.formatting.numbers import humanise
+from sim.narration.clause_phrases import CASES
 from sim.narration.event_labels import describe_characters, label_untitled_event
 from sim.rules.vocab.history import CHARACTERS
+from sim.rules.vocab.number_format import percent
 from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.merging.crisis_defaults import derived_keys
+from sim.scenario.merging.levers import LEVER_EVENTS
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.merging.voting import AMENDMENT
+from sim.scenario.models.charters import Charter
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import RULERS, Leader
+from sim.scenario.models.effects.organisations import Amend
 from sim.scenario.models.effects.seats import Join
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
@@ -60,6 +65,9 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     if old_events.pop(AMENDMENT, None) != new_events.pop(AMENDMENT, None):
         text = f"Voting rule in crises: from {_voting_rule(first)} to {_voting_rule(second)}"
         changes.append(Change(text, f"events.{AMENDMENT}"))
+    for lever, title in (("covers", "Troops allowed by the treaty"), ("force", "Rapid reaction force")):
+        if old_events.pop(event := LEVER_EVENTS[lever], None) != new_events.pop(event, None):
+            changes.append(Change(f"{title}: from {_lever(first, event)} to {_lever(second, event)}", f"events.{event}"))
     added = [name for name in new_events if name not in old_events]
     changes += [_whole_event("Added", second, name, new_events[name]) for name in added]
     cancelled = (body.event for name in added for body in bodies(second.events[name].do) if isinstance(body, Cancel))
@@ -303,3 +311,17 @@ def _compact(value: Any) -> str:
     if isinstance(value, bool):
         return str(value).lower()
     return UNSET if value is None else f"{value:.15g}" if isinstance(value, float) else str(value)
+
+
+def _lever(scenario: Scenario, event: str) -> str:
+    """Return what a scenario's `covers` or `force` brings in at its `start`, by the id of that event."""
+    bodies_of_event = bodies(scenario.events[event].do) if event in scenario.events else ()
+    change = next((body.set for body in bodies_of_event if isinstance(body, Amend)), Charter())
+    force, parts = change.force, []
+    for case, power in change.in_case_of.items():
+        parts.append(f"{'troops' if power.may in ('peacekeepers', 'force', 'defence') else 'none'} {CASES[case]}")
+    parts += [] if force.men is None else [f"{force.men:,.0f} men" if force.men else "none"]
+    parts += [] if force.readiness is None else [f"{percent(force.readiness)} ready"]
+    if force.station is not None:
+        parts.append(f"in {english(scenario.states[force.station].name)}" if force.station in scenario.states else "at home")
+    return ", ".join(parts) or "the charter's"

@@ -11,6 +11,7 @@ from sim.experiments.comparison.milestones import CRISIS, DEFEAT, HELP, Mileston
 from sim.experiments.comparison.pair_search import LEAST_GAP, LEAST_PART, PairSearch, Path, Term, extend, shortest
 from sim.experiments.comparison.run_record import RunRecord
 from sim.experiments.formatting.numbers import humanise
+from sim.narration.levers import summarise_force
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.calendar import NEVER
@@ -18,7 +19,12 @@ from sim.rules.vocab.calendar import NEVER
 ADOPTED = (kinds.VERDICTS.index("adopted"), kinds.VERDICTS.index("adopted_limited"))
 BALLOTS = {"yes": "votes yes", "no": "votes no", "abstain": "abstains"}
 BY_RULE = ("under the new voting rule, the motion is blocked", "under the new voting rule, objectors no longer block it")
-BY_REDUCTION = ("the force is now made smaller to win votes", "the force is no longer made smaller to win votes")
+BY_REDUCTION = ("the force is now made smaller for a holdout", "the force is no longer made smaller for a holdout")
+BY_FORCE = (
+    ("fewer men of the rapid reaction force come", "more men of the rapid reaction force come"),
+    ("fewer of the rapid reaction force can leave at once", "more of the rapid reaction force can leave at once"),
+    ("the rapid reaction force no longer stands in the country", "the rapid reaction force already stands in the country"),
+)
 LEAST_SHIFT = 0.03
 """The smallest difference in the probability of a vote that counts."""
 
@@ -52,8 +58,21 @@ class SharedCrisis:
                     return path
         terms = [term for state in (self.target, self.aggressor) if state for term in strength_terms(state, 0)]
         terms += [Term(word, (self.target,)) for word in ("stability", "legitimacy")]
-        path = search.through_terms(terms, self.day, 1) or shortest(map(self._mandate_path, search.runs[1].names.organisations))
-        return extend(path, "the fighting takes another course", "")
+        organisations = search.runs[1].names.organisations
+        path = search.through_terms(terms, self.day, 1) or shortest(map(self._force_path, organisations))
+        return extend(path or shortest(map(self._mandate_path, organisations)), "the fighting takes another course", "")
+
+    def _force_path(self, organisation: str) -> Path | None:
+        """Return the path through troops that both runs grant, if the run that holds its ground has the better rapid force."""
+        if not all(any(map(_grants_troops, own)) for own in self._rulings(organisation)):
+            return None
+        runs, holding = self.search.runs, int(self._loses_ground(0))
+        forces = [summarise_force(run.space_on(self.day + 1).world, run.names.organisation(organisation)) for run in runs]
+        merits = [(one.men, one.readiness, runs[1].names.state(self.target) in one.stations) for one in forces]
+        step = next(
+            (words[holding] for words, *pair in zip(BY_FORCE, *merits, strict=True) if pair[holding] > pair[1 - holding]), ""
+        )
+        return extend(law_path(self.search, organisation, self.day), step) if step else None
 
     def _mandate_path(self, organisation: str) -> Path | None:
         """Return the path through troops that both runs grant, but whose motion was reduced under only one of their laws."""
@@ -66,6 +85,9 @@ class SharedCrisis:
         if before == after or self._loses_ground(stronger):  # more help does not explain a defeat
             return None
         step = f"{organisation} grants {100 * after:.0f} % of the force and its mandate instead of {100 * before:.0f} %"
+        if holdout := int((second, first)[stronger].ruling["holdout"]):
+            state = search.runs[1 - stronger].names.states[holdout - 1]
+            step += f", as {state} {'no longer blocks' if stronger else 'would block'} the whole"
         return extend(law_path(search, organisation, int(second.ruling["day"])), step, BY_REDUCTION[stronger])
 
     def _loses_ground(self, side: int) -> bool:

@@ -39,8 +39,12 @@ def appeal_clauses(appeal: AppealSummary, asker: str, variant: int, has_ballots:
         variant: Any number; it selects among equivalent wordings.
         has_ballots: Whether the votes are facts. A replayed record makes them up.
     """
-    if not appeal.asked:
-        return _unasked(appeal)
+    clauses = _asked(appeal, asker, variant, has_ballots) if appeal.asked else _unasked(appeal)
+    holdout = appeal.holdout() if clauses and has_ballots else ""
+    return [*clauses, say(appeal.language, "reduced", state=holdout)] if holdout else clauses
+
+
+def _asked(appeal: AppealSummary, asker: str, variant: int, has_ballots: bool) -> list[str]:
     language = appeal.language
     if appeal.asked == kinds.CONSULTATION:
         return [say(language, "consulted", who=asker, whose=appeal.called(appeal.organisation))]

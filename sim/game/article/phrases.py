@@ -91,6 +91,7 @@ PHRASES = {
     "granted": "{request}, and the council agreed {when}",
     "granted unanimously": "the council agreed {when}, without a vote against",
     "granted by vote": "the council agreed {when}, by {yes} {yes:one=vote|other=votes} to {no}",
+    "reduced": "the help had been reduced to win over {state}",
     "at once": "the same day",
     "in a day": "the next day",
     "within days": "within days",

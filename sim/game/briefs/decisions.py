@@ -28,7 +28,7 @@ ASKS = translatable({
     "membership": "Do you apply?", "sign": "Do you sign the treaty?", "deal": "Do you take the deal?",
     "keep": "Do you keep your word?", "visit": "Whom do you visit?", "call": "Do you keep your pledge?",
     "summit": "What do you table?", "phone": "Whom do you telephone?", "choose": "What do you do?",
-    "own_help": "Do you send troops of your own?", "price": "Do you pay for the troops?",
+    "own_help": "Do you send troops of your own?", "price": "Do you pay for the troops?", "ratify": "Do you ratify it?",
 })  # fmt: skip
 """What each kind of decision asks."""
 TITLES = translatable({
@@ -36,7 +36,7 @@ TITLES = translatable({
     "consent no": "Refuse", "consent yes": "Consent", "renew no": "Do not sign", "renew yes": "Sign",
     "sign no": "Do not sign", "sign yes": "Sign", "deal no": "Refuse the deal", "deal yes": "Accept the deal",
     "keep no": "Break your word", "keep yes": "Keep your word", "membership stay": "Stay outside", "membership apply": "Apply",
-    "own_help no": "Send no troops", "own_help yes": "Send troops",
+    "own_help no": "Send no troops", "own_help yes": "Send troops", "ratify no": "Refuse and leave", "ratify yes": "Ratify",
 })  # fmt: skip
 """The titles of answers, by kind of decision and option. Others are called as their option is."""
 MEANINGS = translatable({
@@ -50,6 +50,7 @@ MEANINGS = translatable({
     "escalate stand_down": "Withdraw and let it cool.", "escalate hold": "Stay as you are.",
     "escalate escalate": "You may win, or the fight may spread.",
     "renew no": "Membership ends with the term.", "renew yes": "Stay in the alliance for another term.",
+    "ratify no": "Your membership ends at once.", "ratify yes": "You stay, and the new terms bind you.",
     "sign no": "The others go on without you.", "sign yes": "It binds you once parliament has ratified it.",
     "deal no": "Nothing changes hands, and you stay free.", "deal yes": "Both sides are bound. A broken promise is remembered.",
     "keep no": "Every member will trust you less and charge you more.", "keep yes": "You deliver what you promised.",
@@ -62,10 +63,10 @@ FIRST_REQUESTS = 3
 
 def decision_brief(game: Game, decision: OpenDecision) -> Brief:
     """Return the brief of an open decision that is neither a vote nor a calendar's."""
-    names, language, kind = game.names, game.names.language, decision.kind
+    names, language, kind = game.names, game.names.language, decision.topic
     organisation = None if decision.organisation is None else str(decision.organisation)
     called = sentence_case(names.called(names.organisation(organisation), game.day)) if organisation else ""
-    captions = {f"{kind}:{option}": _caption(game, decision, option) for option in reversed(decision.options)}
+    captions = {f"{decision.kind}:{option}": _caption(game, decision, option) for option in reversed(decision.options)}
     brief = Brief(translate("Your decision", language), called, "", translate(ASKS[kind], language), captions)
     brief = brief._replace(organisation=organisation)
     if kind == "choose":
@@ -94,11 +95,12 @@ def decision_brief(game: Game, decision: OpenDecision) -> Brief:
 STORIES = translatable({
     "consent": "{organisation} would send troops into your country.", "renew": "The treaty's term is ending.",
     "membership": "You are invited to join.", "sign": "The treaty is open for signature.",
+    "ratify": "The council has adopted an amendment that adds obligations.",
 })  # fmt: skip
 
 
 def _caption(game: Game, decision: OpenDecision, option: str) -> Caption:
-    language, key = game.names.language, f"{decision.kind} {option}"
+    language, key = game.names.language, f"{decision.topic} {option}"
     if is_reaction(decision.kind, decision.organisation):
         title, meaning = (translate_message(table[option], language) for table in (REACTIONS, REACTION_MEANINGS))
     else:

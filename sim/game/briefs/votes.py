@@ -12,7 +12,7 @@ from sim.game.forecasting.chapter_previews import help_before_and_after
 from sim.game.view.council import Council
 from sim.game.view.goal_effects import GoalEffects
 from sim.narration.clause_phrases import ALLOWED
-from sim.narration.names import sentence_case
+from sim.narration.names import describe_clause, sentence_case
 from sim.narration.script import narrated_wars
 from sim.narration.war_fronts import open_wars
 from sim.rules.compiler import call
@@ -44,6 +44,7 @@ def vote_brief(council: Council, serial: int) -> Brief:
         proposer = wording.states_words(names, names.state(motion.proposer)) if _is_proposer_present(motion) else ""
         kicker = translate("{state} proposes", language, state=proposer) if proposer else translate("The council votes", language)
         title, question = split_measures(motion.words, language)
+        question = f"{question} {further_changes(council, serial)}".strip()
     if motion.claim is not None and council.allows_some_troops(motion):
         question += " " + translate("Without a yes, the charter allows only a lesser force.", language)
     elif motion.claim is not None:
@@ -62,6 +63,15 @@ def vote_brief(council: Council, serial: int) -> Brief:
         motion.organisation, max(0, motion.crisis),
     )  # fmt: skip
     return as_renewal(council, motion, brief) if motion.is_renewal else brief
+
+
+def further_changes(council: Council, serial: int) -> str:
+    """Return a sentence with the clauses that an amendment changes beside its first, or ""."""
+    space, names = council.game.space, council.game.names
+    slot = open_motion_index(space, serial)
+    riders = space.world.riders[slot, : space.world.proposals["riders"][slot]]
+    clauses = "; ".join(describe_clause(int(one["clause"]), float(one["value"]), names, names.language) for one in riders)
+    return translate("Also: {clauses}.", names.language, clauses=clauses) if clauses else ""
 
 
 def other_war_words(council: Council, crisis: int) -> str:

@@ -8,7 +8,7 @@ the day when it is due `resolution` logs its outcome. `sim.rules.orders.card_act
 """
 
 from sim.game.cards import dealing, previews
-from sim.game.cards.catalog import BASE_REQUEST, REACTION
+from sim.game.cards.catalog import BASE_REQUEST, RATIFICATION, REACTION
 from sim.game.cards.declining import implied_refusals, keep_refusals
 from sim.game.cards.evaluation import Advisers
 from sim.game.cards.generic_cards import CHOICE
@@ -65,6 +65,8 @@ class Cabinet(Advisers):
         """Return the card that presents an engine decision: a scenario card that fits today, else the generic one, else ""."""
         if is_reaction(decision.kind, decision.organisation):  # a scenario's other cards are written for the routine review
             return REACTION
+        if decision.is_ratification:
+            return RATIFICATION
         for name in sorted(name for name in self.own if asked_kind(name) == decision.kind):
             if any(self.asked(entry) == decision for entry in self.cards[name].answers.values()) and dealing.fits(self, name):
                 return name

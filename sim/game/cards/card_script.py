@@ -116,8 +116,9 @@ class CardScript:
             if first
             else ()
         )
-        motions = [row for row in rows if row.op == opcodes.PROPOSE_AMENDMENT]
-        return not motions or not all(is_idle_amendment(world, row) for row in motions)
+        listed = list(rows)
+        motions = [listed[at : at + 1 + int(row.y)] for at, row in enumerate(listed) if row.op == opcodes.PROPOSE_AMENDMENT]
+        return not motions or not all(is_idle_amendment(world, motion) for motion in motions)
 
     def holds(self, name: str, whom: str, key: Key = (), card: CardEntry | None = None) -> bool:
         """Return whether a condition of a card holds today. A missing condition holds. The arguments are those of `row`."""
@@ -163,9 +164,9 @@ class SeatScripts:
         return self.scripts[act.state].event_of(act)
 
 
-def is_idle_amendment(world: World, row: Instruction) -> bool:
-    """Return whether a proposed amendment is already law or its clause is already before the council."""
-    motions = world.proposals
+def is_idle_amendment(world: World, rows: list[Instruction]) -> bool:
+    """Return whether all of a proposed amendment is already law, or its first clause is already before the council."""
+    motions, first = world.proposals, rows[0]
     pending = (motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["matter"] == kinds.AMENDMENT)
-    is_pending = (pending & (motions["organisation"] == row.a) & (motions["subject"] == row.b)).any()
-    return bool(is_pending) or call(value_of_clause, world, row.a, row.b) == row.x
+    is_pending = (pending & (motions["organisation"] == first.a) & (motions["subject"] == first.b)).any()
+    return bool(is_pending) or all(call(value_of_clause, world, first.a, row.b) == row.x for row in rows)

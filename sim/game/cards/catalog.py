@@ -12,6 +12,7 @@ DECKS = ("decisions.yaml", "alliance.yaml", "neighbours.yaml", "home.yaml")
 """The files of generic cards."""
 APPEAL, BASE_REQUEST, REACTION = "asked-appeal", "asked-consent-base", "asked-escalate-reaction"
 """The generic cards for an appeal and for another state's request for a base."""
+RATIFICATION = "asked-renew-amendment"
 TROUBLES = DATA / "troubles.yaml"
 SEATS = DATA / "membership.yaml"
 RESULTS = DATA / "results.yaml"

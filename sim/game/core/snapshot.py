@@ -5,12 +5,13 @@ import datetime
 import numpy as np
 
 from sim.game.core.monthly_samples import are_in
+from sim.narration.levers import units_today
 from sim.rules.compiler import call
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.buffer import StateBuffer
-from sim.rules.world.crises.rapid_force import standing_force
 from sim.rules.world.layout import Setting, World
+from sim.rules.world.units import standing_force
 from sim.scenario.models.name_index import Names
 
 
@@ -94,11 +95,15 @@ class Snapshot:
             countries[int(row["serial"])] = self.names.states[named - 1 if named else row["target"]]
         return countries
 
+    def units(self) -> np.ndarray:
+        """Return the table of units with the men, readiness and station that they have today."""
+        return units_today(self.world)
+
     def assigned_units(self) -> np.ndarray:
         """Return for each unit whether an existing state has assigned it to the organisation in focus today."""
-        rows = self.world.units
+        rows = self.units()
         has_owner = (rows["owner"] >= 0) & (self.world.states["present"][rows["owner"]] == 1)
-        return has_owner & (rows["organisation"] == self.focus) & (rows["since"] <= self.day) & (rows["until"] > self.day)
+        return has_owner & (rows["organisation"] == self.focus) & (rows["personnel"] > 0.0)
 
     def is_disarmed(self, state: int) -> bool:
         """Return whether the state with this index has no army to field, as under occupation."""
@@ -110,7 +115,7 @@ class Snapshot:
         Governments send troop numbers, not named units. A contingent is filled, in order, from the sender's units for that kind
         of force.
         """
-        rows, found = self.world.units, dict[int, int]()
+        rows, found = self.units(), dict[int, int]()
         here = self.assigned_units()
         for force in self.open_rows("deployments"):
             organisation, instrument = (int(self.world.deployments[column][force]) for column in ("organisation", "instrument"))

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from sim.game.diplomacy.available_orders import Action, OrderCatalogue, available_orders
+from sim.narration.levers import summarise_force
 from sim.rules.orders.edits import Refusal
 from sim.rules.vocab import kinds, law
 from sim.rules.world.buffer import StateBuffer
@@ -50,7 +51,10 @@ def clause_seen(
     choices = CHOICES.get(field.name, ("no", "yes") if span == (0.0, 1.0) and field.kind == "i8" else ())
     if field.name == "arbiter":
         choices = names.organisations
-    elif field.name == "veto":
+    elif field.name in ("force_men", "force_readiness"):  # a player sets a number, and begins from the present one
+        force, span = summarise_force(space.world, place), (0.0, span[1])
+        value = round(force.men) if field.name == "force_men" else round(force.readiness, 2)
+    elif field.name in ("veto", "force_station"):
         choices = tuple(names.text("states", index) for index in range(len(names.states)))
     parts = PARTS.get(field.name, ())
     return AmendableClause(

@@ -115,6 +115,7 @@ ASKED = {
     "consent": Message("let them in"),
     "escalate": Message("answer the fighting"),
     "renew": Message("sign for another term"),
+    "ratify": Message("ratify an amendment or leave"),
     "membership": Message("join or stay outside"),
     "sign": Message("sign the treaty"),
     "deal": Message("answer an offer"),
@@ -132,7 +133,7 @@ def words_of(view: AgendaContext, decision: OpenDecision) -> tuple[str, dict[str
     if is_reaction(decision.kind, decision.organisation):
         return Message("react to the allies' answer"), {option: REACTIONS[option] for option in decision.options}
     if decision.kind != "choose":
-        return ASKED.get(decision.kind, display_name(decision.kind)), {
+        return ASKED.get(decision.topic, display_name(decision.kind)), {
             option: display_name(option) for option in decision.options
         }
     asked = scripted_choice(view.space, view.setting, view.names, decision.subject)

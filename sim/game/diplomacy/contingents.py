@@ -15,10 +15,12 @@ from sim.rules.orders.initiatives import Ask
 from sim.rules.orders.order import Order
 from sim.rules.vocab import contingents as words
 from sim.rules.vocab import kinds
-from sim.rules.world.journeys import days_to_first_echelon, days_to_half_strength, garrison, is_available, journey, origin_of
+from sim.rules.world.journeys import days_to_first_echelon, days_to_half_strength, journey, main_source
 from sim.rules.world.layout import Setting, World
 from sim.rules.world.lift import quickest_route
+from sim.rules.world.military.assigned_troops import available_men
 from sim.rules.world.routes import closed_airspace
+from sim.rules.world.units import unit_facts
 from sim.utils.language.messages import Message
 
 CAVEAT_TITLES = {"no_caveat": Message("No caveat"), "guard_only": Message("Guard only"), "no_combat": Message("No combat")}
@@ -49,7 +51,7 @@ class Contingent(NamedTuple):
     half_there: date
     """The day on which half of them have arrived."""
     carried: float | None = None
-    """On a declared route, the troops for which lift is free today: 0 if it would have to wait. Otherwise None."""
+    """On a declared route, the troops that need no lift or have it today: 0 if all would wait. Otherwise None."""
 
 
 class Arrangement(NamedTuple):
@@ -79,9 +81,9 @@ def contingent_of(
     mine &= rows["subject"] == world.deployments["serial"][force]
     may_refuse, unit = bool((rows["legal"][mine] & 1).any()), int(row.unit)
     troops = float(rows["value"][mine].max(initial=0.0)) if troops is None else troops
-    troops = min(troops, float(world.units["personnel"][unit])) if unit >= 0 else troops
+    troops = min(troops, call(unit_facts, world, unit)[0]) if unit >= 0 else troops
     route, days = call(journey, world, setting, force, state, troops)
-    origin = call(origin_of, world, setting, force, state)
+    origin, sailing, _ = call(main_source, world, setting, force, state, troops)
     closed = call(closed_airspace, world, setting, force, state, origin) if route == words.AIR else -1
     leaves = int(rows["deadline"][mine].max(initial=world.now["day"][0]))
     return Contingent(
@@ -96,23 +98,21 @@ def contingent_of(
         date.fromordinal(leaves + int(call(days_to_first_echelon, world, setting, force, state, troops))),
         date.fromordinal(leaves + int(days)),
         date.fromordinal(leaves + int(call(days_to_half_strength, world, setting, force, state, troops))),
-        carried_by_route(world, setting, origin, force, state, troops) if route == words.SEA else None,
+        troops - sailing + carried_by_route(world, setting, origin, force, sailing) if route == words.SEA else None,
     )
 
 
-def carried_by_route(world: World, setting: Setting, origin: int, force: int, state: int, troops: float) -> float:
-    """Return the troops of a contingent that could set out today by a declared route, with those already in the host."""
-    host = int(world.deployments["host"][force])
-    based = float(call(garrison, world, host, state))
-    carried = float(call(troops_carried, world, setting, call(quickest_route, world, setting, origin, host), troops - based))
-    return carried + based if carried > 0.0 else 0.0
+def carried_by_route(world: World, setting: Setting, origin: int, force: int, troops: float) -> float:
+    """Return how many of some troops could set out today by a declared route."""
+    route = call(quickest_route, world, setting, origin, int(world.deployments["host"][force]))
+    return float(call(troops_carried, world, setting, route, troops))
 
 
 def available_units(game: GamePosition, serial: int, state: str) -> list[int]:
     """Return the indices of the units that a state could send to a force that is being raised."""
     force, owner, world = force_being_raised(game.space, serial), game.names.state(state), game.space.world
     own = np.flatnonzero(world.units["owner"] == owner) if force >= 0 else ()
-    return [int(unit) for unit in own if call(is_available, world, force, owner, int(unit))]
+    return [int(unit) for unit in own if call(available_men, world, force, owner, int(unit)) > 0.0]
 
 
 def contingent_moves(game: GamePosition, serial: int, state: str) -> list[Arrangement]:

@@ -23,7 +23,7 @@ REFERENCES = {
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
         advance_answers.whom calendar.state calendar.defender calendar.courted chapters.objector office_risks.state states.front
         votes.front votes.beneficiary votes.patron ruling_votes.front ruling_votes.beneficiary ruling_votes.patron
-        question_votes.front question_votes.beneficiary question_votes.patron""",
+        question_votes.front question_votes.beneficiary question_votes.patron charters.force_station""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation clauses.organisation""",
@@ -82,7 +82,8 @@ class WorldValidator:
     def _bounds_of(self, table: str, field: Field) -> tuple[int, int]:
         name = f"{table.removeprefix(SPARE).removeprefix(COPY)}.{field.name}"
         if name in _TARGETS:
-            low = -1 - self._length("organisations") if name in MAY_BE_ORGANISATIONS else -2 if table == "pieces" else -1
+            low = -2 if table == "pieces" or name == "charters.force_station" else -1
+            low = -1 - self._length("organisations") if name in MAY_BE_ORGANISATIONS else low
             return max(low, 0) if table == "fading" or name == "now.focus" else low, self._length(_TARGETS[name]) - 1
         if name in COUNTS:
             return 0, self._length(COUNTS[name])

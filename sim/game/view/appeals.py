@@ -11,8 +11,8 @@ from sim.game.view.calendar import Calendar
 from sim.game.view.calendar_indicators import indicator_changes
 from sim.game.view.calendar_records import Answer, Odds, Outcomes
 from sim.game.view.subject import cached_until_change
+from sim.narration.levers import units_today
 from sim.rules.calendars.brigade import begin_tour
-from sim.rules.charter.contributions import assigned
 from sim.rules.compiler import call
 from sim.rules.engine import calendar_forecasts
 from sim.rules.orders.calendar_orders import appellant_to_come
@@ -21,6 +21,7 @@ from sim.rules.orders.order import Order
 from sim.rules.vocab import calendars, kinds
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.garrisons import loyal_share
+from sim.rules.world.military.assigned_troops import assigned
 from sim.scenario.models.calendars import AppealEntry
 
 BALLOTS = ("yes", "abstain", "no")
@@ -144,13 +145,13 @@ class Appeals(Calendar):
 
     def barracks(self) -> str:
         """Return the state in which the brigade is stationed between its tours."""
-        home = self.game.space.world.units["home"].item(self.game.setting.calendar_plan["brigade"].item(0))
+        home = units_today(self.game.space.world)["home"].item(self.game.setting.calendar_plan["brigade"].item(0))
         return self.game.names.states[home] if home >= 0 else str(self.seat)
 
     def troops_of(self, state: str) -> float:
         """Return the troops that a member has ready for the seat's own crisis."""
         world, measure = self.game.space.world, self.game.setting.calendar_plan["measure"].item(0)
-        return float(call(assigned, world, world.now["focus"].item(0), self.game.names.state(state), measure))
+        return float(call(assigned, world, world.now["focus"].item(0), self.game.names.state(state), measure, -1))
 
     def changes_on_leaving(self) -> tuple[Indicator, ...]:
         """Return how the scenario's indicators change when the brigade leaves for the open appeal."""

@@ -11,6 +11,7 @@ from sim.game.forecasting.hidden_information import troops_before_turn
 from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.view.stakes import TITLES
+from sim.narration.levers import units_today
 from sim.narration.names import sentence_case
 from sim.narration.outcomes import outcome_label
 from sim.narration.theatres import TheatreView
@@ -21,7 +22,7 @@ from sim.rules.orders.troop_orders import free_orders
 from sim.rules.vocab import deals, kinds, law
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
-from sim.rules.world.crises.rapid_force import standing_force
+from sim.rules.world.units import standing_force
 from sim.utils.language.messages import Message, join_messages
 from sim.utils.language.translation import translate
 
@@ -192,13 +193,13 @@ class Battlefield:
         if row < words.FIRST[2]:
             return UNIT_NAMES.get(int(self._theatre["aim"]), UNIT_NAMES[words.LAND])[row % words.EACH_SIDE]
         owner, force = (int(self._troops[column][row]) for column in ("owner", "deployment"))
-        listed, today = self._world.units, int(self._world.now["day"][0])
-        serving = (listed["owner"] == owner) & (listed["since"] <= today) & (listed["until"] >= today)
+        listed = units_today(self._world)
+        serving = (listed["owner"] == owner) & (listed["personnel"] > 0.0)
         if force:
             sent = self._world.deployments[self._world.deployments["serial"] == force]
             sorts = [call(standing_force, self._world, int(one["organisation"]), int(one["instrument"])) for one in sent]
             serving &= np.isin(listed["force"], sorts)
-            serving &= np.isin(listed["deployment"], (0, force))  # a unit cannot be in two places
+            serving &= self._world.contingents["from_units"][self._world.deployments["serial"] == force, owner].any()
         largest = sorted(np.flatnonzero(serving), key=lambda unit: -float(listed["personnel"][unit]))
         rank = 0 if force else row - words.FIRST[2]
         if owner < 0 or rank >= len(largest):

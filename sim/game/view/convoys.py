@@ -16,7 +16,7 @@ from sim.rules.orders.edits import Refusal
 from sim.rules.orders.order import Order
 from sim.rules.vocab import contingents, kinds
 from sim.rules.world.campaigns.assignments import TOLERANCE, days_committed, lift_needed
-from sim.rules.world.journeys import origin_of
+from sim.rules.world.journeys import sources_of
 from sim.rules.world.layout import World
 from sim.rules.world.lift import quickest_route
 from sim.rules.world.stocks import stock_flow
@@ -195,7 +195,8 @@ class Convoys(Subject):
             row = world.deployments["serial"].tolist().index(force)
             host, voyage = names.states[world.deployments["host"][row]], world.voyages[row, sender]
             if world.deployments["stage"][row] == kinds.MOBILISING:
-                origin = call(origin_of, world, self.game.setting, row, sender)
+                troops = world.contingents["asked"].item(row, sender)
+                origin = call(sources_of, world, self.game.setting, row, sender, troops)[1][0]
             elif world.contingents["route"][row, sender] == contingents.SEA and voyage.route >= 0:
                 return Crossing(names.routes[voyage.route], names.states[voyage.origin], host)
             else:

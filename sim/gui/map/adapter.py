@@ -123,7 +123,7 @@ def _bases(snapshot: Snapshot, territory: Territory, capitals: dict, sites: Mapp
 
 def _forces(snapshot: Snapshot, capitals: dict):
     """Yield the forces that each state has assigned to the organisation in focus."""
-    units, here, names = snapshot.world.units, snapshot.assigned_units(), snapshot.names
+    units, here, names = snapshot.units(), snapshot.assigned_units(), snapshot.names
     away = set(snapshot.units_away())
     for owner in np.unique(units["owner"][here]):
         state, rows = names.states[int(owner)], units[here & (units["owner"] == owner)]

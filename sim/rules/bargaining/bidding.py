@@ -186,6 +186,8 @@ def cheapest_payment(
     found, spent, lowest, organisation = deals.NOTHING, 0.0, 0.0, world.proposals[motion].organisation
     purse = world.states[buyer].treasury if takes_cash(world, setting, motion, seller, get) else 0.0
     for term in range(deals.MONEY, deals.BASE_CLOSED + 1):
+        if term == deals.SHORTER_MANDATE and world.states[seller].played == 0:
+            continue  # only a player must be asked whether it is a holdout: `sim.rules.judgement.holdouts` sounds out the rest
         if payment_obstacle(world, setting, organisation, buyer, seller, term=term, motion=motion) == deals.NO_OBSTACLE:
             fixed, rate = prices.terms_of_payment(world, setting, organisation, buyer, seller, term=term, motion=motion)
             money = ratio(max(0.0, worth - fixed), rate)

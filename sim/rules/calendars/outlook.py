@@ -1,6 +1,5 @@
 """How the council would answer the announced crisis if it came today. These functions overwrite free rows of the world."""
 
-from sim.rules.charter.contributions import assigned
 from sim.rules.charter.powers import claim_needed, owes_help
 from sim.rules.compiler import rule
 from sim.rules.judgement.headcount import has_a_say
@@ -9,6 +8,7 @@ from sim.rules.living_history.deterrence import chance_of_request, chance_of_vot
 from sim.rules.script.opcodes import DELIMITED, ON_TERRITORY, SELF_INFLICTED
 from sim.rules.vocab import calendars, law
 from sim.rules.vocab.arithmetic import clamp, ratio
+from sim.rules.world.military.assigned_troops import assigned
 from sim.rules.world.pools import IMAGINED
 from sim.rules.world.queries import is_boycotting, is_member
 from sim.rules.world.row_types import SettingRows, WorldRows
@@ -124,7 +124,7 @@ def troops_in_prospect(world: WorldRows, setting: SettingRows) -> tuple[float, f
     for member in range(world.states.shape[0]):
         if is_ally(world, member) and has_a_say(world, row, member):
             yes, bearable = odds(world, setting, row, member, world.votes[row, member].utility)
-            troops = assigned(world, world.now[0].focus, member, setting.calendar_plan[0].measure)
+            troops = assigned(world, world.now[0].focus, member, setting.calendar_plan[0].measure, -1)
             expected += troops * ratio(yes, bearable)
             whole += troops
     world.proposals[row].serial = 0

@@ -3,7 +3,8 @@
 RR.1 The force has four tasks: repelling aggression, countering terrorism, fighting crime and the drug trade, and disaster relief.
      It is not used where no task applies. A charter may remove tasks or add guard duty. In collective defence, its units go
      first.
-RR.2 Members that signed contribute the units that they assigned; the others are not asked.
+RR.2 Members that signed contribute the units that they assigned; the others are not asked. Where the charter itself
+     fixes the force's men, every member is a party.
 RR.3 A member may reserve the decision on each use of its troops (Belarus), or contribute case by case only (Uzbekistan).
 RR.4 The cost of moving a force is shared: the leading power pays its share whether or not it sends troops, and the other
      contributors pay the rest in proportion to their dues. Without a leading power the contributors pay everything.
@@ -17,6 +18,7 @@ and the sharing of costs are assumptions: no text on who pays was found.
 from sim.rules.compiler import rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import ratio
+from sim.rules.world.yearly_counters import count_cost
 
 
 @rule
@@ -39,7 +41,8 @@ def task_of(crisis_kind, instrument):
 def contributes(world, organisation, state, instrument):
     """Return True if a member may be asked to contribute troops to an instrument. Clauses RR.2, RR.3."""
     seat = world.seats[organisation, state]
-    return instrument != kinds.RAPID_REACTION_FORCE or seat.signed_force == 1 or seat.case_by_case == 1
+    is_party = seat.signed_force == 1 or seat.case_by_case == 1 or world.charters[organisation].force_men > 0.0
+    return instrument != kinds.RAPID_REACTION_FORCE or is_party
 
 
 @rule
@@ -72,4 +75,4 @@ def charge_mobilisation(world, setting, force):
         else:
             part = 0.0
         world.states[state].treasury = max(0.0, world.states[state].treasury - part * total)
-    deployment.cost += total
+    count_cost(world, force, total)

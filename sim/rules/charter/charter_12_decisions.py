@@ -33,7 +33,7 @@ from sim.rules.vocab import kinds, law
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.aid_costs import is_paid_for
 from sim.rules.world.pools import crisis_slot
-from sim.rules.world.queries import has_limited_format, is_in_voting_body, is_member, noes_tolerated
+from sim.rules.world.queries import adds_obligations, has_limited_format, is_in_voting_body, is_member, noes_tolerated
 from sim.rules.world.row_types import WorldRows
 
 
@@ -114,14 +114,14 @@ def share_of_yes(world, motion):
     """Return the share of yes among the votes that count in a ballot, by member or by weight. Clauses 12.2, 12.7, 12.9."""
     proposal = world.proposals[motion]
     procedure = world.procedures[proposal.organisation, proposal.matter]
-    yes, base = 0.0, 0.0
+    yes, base, abstention_counts = 0.0, 0.0, procedure.abstention_counts == 1 or adds_obligations(world, motion)
     for state in range(world.states.shape[0]):
         choice = world.votes[motion, state].choice
         weight = world.seats[proposal.organisation, state].weight if procedure.rule == kinds.WEIGHTED_MAJORITY else 1.0
         against = choice == kinds.NO or (choice == kinds.ABSENT and procedure.absence_blocks == 1)
         if choice == kinds.YES:
             yes += weight
-        if choice == kinds.YES or against or (choice == kinds.ABSTAIN and procedure.abstention_counts == 1):
+        if choice == kinds.YES or against or (choice == kinds.ABSTAIN and abstention_counts):
             base += weight
     return ratio(yes, base)
 
@@ -149,7 +149,10 @@ def wants_consent_of_all(world, motion):
 
 @rule
 def count_by_rule(world, setting, motion, yes, no, abstain, absent):
-    """Return the verdict under the voting rule alone, ignoring quorum, veto and limited format. Clauses 7.3, 12.1, 12.3, 12.7."""
+    """Return the verdict under the voting rule alone, ignoring quorum, veto and limited format.
+
+    Clauses 7.3, 12.1, 12.3, 12.7, 27.5.
+    """
     proposal = world.proposals[motion]
     procedure = world.procedures[proposal.organisation, proposal.matter]
     chosen = procedure.rule
@@ -159,6 +162,7 @@ def count_by_rule(world, setting, motion, yes, no, abstain, absent):
         if no > 0 or (absent > 0 and procedure.absence_blocks == 1):
             return kinds.OBJECTION
         reached = yes > 0 and (chosen == kinds.CONSENSUS or abstain + absent == 0)
+        reached = reached and (abstain == 0 or not adds_obligations(world, motion))
     elif chosen == kinds.LEADING_POWER:
         leading = world.organisations[proposal.organisation].leading
         reached = leading >= 0 and world.votes[motion, leading].choice == kinds.YES

@@ -4,16 +4,26 @@
      27).
 27.2 A change takes effect when it is adopted.
 27.3 The council may change its own procedure on each matter in the same way.
-27.4 Protocols are ratified before they take effect. Not modelled: the two years to 2012 are left to dated facts of a
-     scenario.
+27.4 Protocols are ratified. Where one adds to a member's obligations, each member decides by the next day, and one that refuses
+     leaves. A longer wait is left to the dated facts of a scenario, and so is every exit from an organisation that is not in
+     focus.
+27.5 An amendment that adds to a member's obligations needs yes votes: an abstention counts against it. No text says so, but a
+     protocol binds only the states that sign it.
 
-What is changed is one clause of the charter, or one that the scenario declares.
+What is changed is one or more clauses of the charter, or one that the scenario declares.
 Source: Treaty, Article 9; Charter, Article 27; protocols of 10 December 2010 and 8 November 2018.
 """
 
 from sim.rules.compiler import rule
 from sim.rules.vocab import kinds, law
+from sim.rules.world.chronicle import log_event
 from sim.rules.world.law import CLAUSES, FIRST_DECLARED, amend
+from sim.rules.world.memberships import set_status
+from sim.rules.world.pools import open_decision
+from sim.rules.world.queries import adds_obligations, is_member, is_ratification
+from sim.rules.world.row_types import WorldRows
+
+NO_OR_YES = 0b11
 
 
 @rule
@@ -27,6 +37,41 @@ def amendment_refusal(world, organisation, clause):
 
 
 @rule
-def set_charter_field(world, organisation, field, value):
-    """Give one clause of the charter or of the council's procedure a new value from today on. Clauses 27.1, 27.2, 27.3."""
-    amend(world, organisation, field, value)
+def enact_amendment(world: WorldRows, motion: int) -> None:
+    """Give each clause of an adopted amendment its new value from today on. Clauses 27.1, 27.2, 27.3."""
+    proposal = world.proposals[motion]
+    amend(world, proposal.organisation, proposal.subject, proposal.value)
+    for index in range(proposal.riders):
+        amend(world, proposal.organisation, world.riders[motion, index].clause, world.riders[motion, index].value)
+    if adds_obligations(world, motion) and proposal.organisation == world.now[0].focus:
+        open_ratification(world, motion)
+
+
+@rule
+def open_ratification(world: WorldRows, motion: int) -> None:
+    """Ask each member by tomorrow whether it ratifies an amendment. Those of one day are ratified together. Clause 27.4."""
+    proposal, tomorrow = world.proposals[motion], world.now[0].day + 1
+    organisation, is_new = proposal.organisation, True
+    for question in range(world.now[0].decisions_used):
+        decision = world.decisions[question]
+        if decision.serial > 0 and is_ratification(decision) and decision.organisation == organisation:
+            decision.value, is_new = decision.value + world.votes[motion, decision.state].treaty_gain, False
+    if not is_new:
+        return
+    log_event(world, kinds.E_RATIFICATION_OPENED, organisation=organisation)
+    for state in range(world.states.shape[0]):
+        if is_member(world, organisation, state):
+            question = open_decision(
+                world, state, kind=kinds.RENEW, subject=tomorrow, organisation=organisation, deadline=tomorrow, legal=NO_OR_YES
+            )
+            if question >= 0:
+                decision = world.decisions[question]
+                decision.whom, decision.value = proposal.proposer, world.votes[motion, state].treaty_gain
+
+
+@rule
+def take_ratification(world: WorldRows, organisation: int, state: int, ratifies: bool) -> None:
+    """Let a member that refuses an amendment leave. Clause 27.4."""
+    if not ratifies and is_member(world, organisation, state):
+        log_event(world, kinds.E_RATIFICATION_REFUSED, who=state, organisation=organisation)
+        set_status(world, organisation, state, kinds.LEFT, kinds.E_LEFT)

@@ -4,18 +4,18 @@ from sim.rules.charter.agreement_rapid_reaction import charge_mobilisation, cont
 from sim.rules.charter.charter_12_decisions import is_bound
 from sim.rules.charter.treaty_06_use_of_force import is_off_member_land
 from sim.rules.compiler import rule
-from sim.rules.vocab import deeds, kinds
-from sim.rules.vocab.arithmetic import clamp, ratio
+from sim.rules.vocab import contingents, deeds, kinds
+from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.memory import note_deed
-from sim.rules.world.crises.rapid_force import standing_force
 from sim.rules.world.deals import add_favour
 from sim.rules.world.disputes import dispute_between
-from sim.rules.world.military.means import share_lacking
+from sim.rules.world.military.assigned_troops import assigned, men_of_units
 from sim.rules.world.pools import crisis_slot, open_decision, open_deployment
 from sim.rules.world.queries import keeps_troops_home, strength
 from sim.rules.world.row_types import WorldRows
 from sim.rules.world.troops import troops_needed
+from sim.rules.world.units import standing_force, unit_men
 
 REFUSE, CONTRIBUTE = 1 << 0, 1 << 1
 ANSWER_YES, ANSWER_NO = 1, 2
@@ -37,26 +37,21 @@ def planned_troops(setting, kind, intensity, instrument):
 
 
 @rule
-def size_of_force(world, setting, crisis, instrument):
-    """Return the force size in persons for a crisis, derived from its theatre's locations and combatants if it has one."""
+def troops_for_task(world, setting, crisis, instrument):
+    """Return the troops that a crisis calls for, derived from its theatre's locations and combatants if it has one."""
     record = world.crises[crisis]
-    usual = planned_troops(setting, record.kind, record.intensity, instrument)
     if record.theatre < 0:
-        return usual
-    needed = troops_needed(world, setting, record.theatre, instrument)
-    return min(needed, usual) if instrument == kinds.COLLECTIVE_DEFENCE else needed
+        return planned_troops(setting, record.kind, record.intensity, instrument)
+    return troops_needed(world, setting, record.theatre, instrument)
 
 
 @rule
-def assigned(world, organisation, state, instrument):
-    """Return the personnel of the units that a state has assigned to an instrument today, as far as it can spare them."""
-    today, total, force = world.now[0].day, 0.0, standing_force(world, organisation, instrument)
-    for unit in range(world.units.shape[0]):
-        record = world.units[unit]
-        if record.owner == state and record.organisation == organisation and record.force == force:
-            if record.since <= today < record.until:
-                total += record.personnel
-    return total * (1.0 - share_lacking(world, state))
+def size_of_force(world, setting, crisis, instrument):
+    """Return `troops_for_task`, within the most that armies plan to spare for collective defence."""
+    record, needed = world.crises[crisis], troops_for_task(world, setting, crisis, instrument)
+    if instrument != kinds.COLLECTIVE_DEFENCE:
+        return needed
+    return min(needed, planned_troops(setting, record.kind, record.intensity, instrument))
 
 
 @rule
@@ -65,7 +60,7 @@ def assigned_by_all(world, setting, motion):
     proposal, total = world.proposals[motion], 0.0
     for state in range(world.states.shape[0]):
         if is_asked_for_troops(world, setting, motion, state):
-            total += assigned(world, proposal.organisation, state, proposal.instrument)
+            total += assigned(world, proposal.organisation, state, proposal.instrument, proposal.target)
     return total if total > 0.0 else UNLIMITED
 
 
@@ -119,7 +114,7 @@ def deploy(world, setting, motion, crisis):
             detail=instrument,
             value=planned,
         )
-    if ask_for_troops(world, setting, motion, force) == 0:
+    if ask_for_troops(world, setting, motion, force, troops_for_task(world, setting, crisis, instrument) * proposal.burden) == 0:
         cancel_deployment(world, force)
 
 
@@ -156,34 +151,35 @@ def abstains_from(world, setting, motion, state):
 
 
 @rule
-def ask_for_troops(world, setting, motion, force):
+def ask_for_troops(world, setting, motion, force, needed):
     """Ask each eligible member for its share of the troops and return how many were asked. Clauses 4.3, PK.4, RR.2, RR.3.
 
-    Assigned units go first, in proportion, and what they cannot supply is shared by military strength. A member that would have
-    no share is asked for an ad hoc contingent, if the alliance provides for that. If the leading power opts out, its share is not
-    redistributed.
+    A member is asked for its assigned units, in proportion if all of them exceed the troops `needed`. Armies serve in collective
+    defence, and where nobody has assigned a unit. A member then owes at least its army's share of the plan, so that one member's
+    units never excuse another's army. So it does when the rapid reaction force fights alone, as far as its units reach. A member
+    without a share is asked for an ad hoc contingent. If the leading power opts out, its share is not redistributed.
     """
-    proposal = world.proposals[motion]
-    organisation, instrument = proposal.organisation, proposal.instrument
-    planned = world.deployments[force].planned
-    units, forces = 0.0, 0.0
+    proposal, planned = world.proposals[motion], world.deployments[force].planned
+    organisation, instrument, host = proposal.organisation, proposal.instrument, proposal.target
+    leading, units, forces = world.organisations[organisation].leading, 0.0, 0.0
     for state in range(world.states.shape[0]):
-        if is_asked_for_troops(world, setting, motion, state):
-            units += assigned(world, organisation, state, instrument)
+        has_opted_out = state == leading and state != host and abstains_from(world, setting, motion, state)
+        if has_opted_out or is_asked_for_troops(world, setting, motion, state):
+            units += assigned(world, organisation, state, instrument, host)
             forces += strength(world, state)
-    leading = world.organisations[organisation].leading
-    if leading >= 0 and leading != proposal.target and abstains_from(world, setting, motion, leading):
-        units += assigned(world, organisation, leading, instrument)
-        forces += strength(world, leading)
-    standing = min(planned, units)
-    asked = 0
+    asked, has_armies = 0, instrument == kinds.COLLECTIVE_DEFENCE or units <= 0.0
+    crisis = crisis_slot(world, proposal.crisis)
+    is_rapid_fight = instrument == kinds.RAPID_REACTION_FORCE and crisis >= 0 and world.crises[crisis].theatre >= 0
+    standing = min(needed, units * proposal.burden) if has_armies else planned
     for state in range(world.states.shape[0]):
         if is_asked_for_troops(world, setting, motion, state):
-            part = standing * ratio(assigned(world, organisation, state, instrument), units)
-            part += (planned - standing) * ratio(strength(world, state), forces)
+            of_army, own = planned * ratio(strength(world, state), forces), assigned(world, organisation, state, instrument, host)
+            quota = of_army if has_armies else 0.0
+            part = max(quota, standing * ratio(own, units), min(own, of_army) if is_rapid_fight else 0.0)
             if part <= 0.0:
                 part = planned * setting.parameters[0].ad_hoc_contingent
             if part > 0.0:
+                world.contingents[force, state].quota = quota
                 committed = is_committed(world, organisation, state, instrument, world.votes[motion, state].choice)
                 ask_state(world, force, state, part, committed)
                 asked += 1
@@ -229,7 +225,7 @@ def take_contribution(world, force, state, contributes_now, troops, probability)
     contingent.probability = probability
     if contributes_now:
         contingent.answer = ANSWER_YES
-        most = world.units[contingent.unit].personnel if contingent.unit >= 0 else world.states[state].active_military
+        most = unit_men(world, world.units[contingent.unit]) if contingent.unit >= 0 else world.states[state].active_military
         contingent.troops = min(max(0.0, troops), min(most, world.states[state].active_military))
     else:
         contingent.answer = ANSWER_NO
@@ -260,56 +256,49 @@ def awaits_contributions(world, serial):
 
 
 @rule
-def cover_troop_shortfall(world, force, troops):
-    """Let a participating leading power cover the shortfall from its assigned units. Return the total troops.
+def cover_troop_shortfall(world, force):
+    """Let a leading power that takes part make up for the members that stay at home or will not fight.
 
-    Where the rapid reaction force only leads a collective defence, it also draws on its army. Otherwise the quotas of members
-    that stay at home would weaken a force that the leader alone was ready to send.
+    Where armies serve it draws on its own, and no member's surplus lessens its part. Otherwise it draws on its assigned units.
     """
     deployment = world.deployments[force]
     leading = world.organisations[deployment.organisation].leading
     if leading < 0 or world.states[leading].played == 1 or world.contingents[force, leading].troops <= 0.0:
-        return troops
-    contingent = world.contingents[force, leading]
-    units = assigned(world, deployment.organisation, leading, deployment.instrument)
-    is_led_by_units = units > 0.0 and deployment.instrument == kinds.COLLECTIVE_DEFENCE
-    left = (strength(world, leading) if is_led_by_units else units) - contingent.troops
-    more = clamp(deployment.planned - troops, 0.0, max(0.0, left))
-    contingent.troops += more
-    if contingent.unit >= 0 and contingent.troops > world.units[contingent.unit].personnel:
-        contingent.unit = -1
-    return troops + more
+        return
+    own, lacking = world.contingents[force, leading], deployment.planned
+    crisis = crisis_slot(world, deployment.crisis)
+    is_fight = crisis >= 0 and world.crises[crisis].theatre >= 0
+    for state in range(world.states.shape[0]):
+        contingent = world.contingents[force, state]
+        if state != leading and not (is_fight and contingent.caveat == contingents.NO_COMBAT):
+            lacking -= min(contingent.troops, contingent.quota) if own.quota > 0.0 else contingent.troops
+    most = assigned(world, deployment.organisation, leading, deployment.instrument, deployment.host)
+    own.troops = max(own.troops, min(lacking, strength(world, leading) if own.quota > 0.0 else most))
+    if own.unit >= 0 and own.troops > unit_men(world, world.units[own.unit]):
+        own.unit = -1
 
 
 @rule
 def muster(world, setting, force):
-    """Start moving the force once all members have answered, or cancel it if no troops were offered. Clause RR.4."""
-    deployment = world.deployments[force]
-    troops = 0.0
+    """Start moving the force once all members have answered, or cancel it if no troops were offered. Clauses RR.1, RR.4."""
+    deployment, troops, from_units = world.deployments[force], 0.0, 0.0
+    organisation, instrument = deployment.organisation, deployment.instrument
+    cover_troop_shortfall(world, force)
     for state in range(world.states.shape[0]):
-        troops += world.contingents[force, state].troops
-    troops = cover_troop_shortfall(world, force, troops)
+        contingent = world.contingents[force, state]
+        if contingent.troops > 0.0:
+            contingent.from_units = min(contingent.troops, men_of_units(world, force, state))
+            troops, from_units = troops + contingent.troops, from_units + contingent.from_units
     if troops <= 0.0:
         cancel_deployment(world, force)
         return
     deployment.troops = troops
     deployment.stage = kinds.MOVING
     charge_mobilisation(world, setting, force)
-    log_rapid_force(world, force)
-
-
-@rule
-def log_rapid_force(world: WorldRows, force: int) -> None:
-    """Log the units of the rapid reaction force that lead a force for collective defence, if any do. Clause RR.1."""
-    deployment, troops = world.deployments[force], 0.0
-    organisation, instrument = deployment.organisation, deployment.instrument
-    if standing_force(world, organisation, instrument) != instrument:
-        for state in range(world.states.shape[0]):
-            troops += min(world.contingents[force, state].troops, assigned(world, organisation, state, instrument))
-    if troops > 0.0:
+    if from_units > 0.0 and standing_force(world, organisation, instrument) != instrument:
         log_event(
             world, kinds.E_RAPID_FORCE_FIRST, who=deployment.host, organisation=organisation, subject=deployment.serial,
-            value=troops,
+            value=from_units,
         )  # fmt: skip
 
 

@@ -6,7 +6,7 @@ from sim.rules.charter.charter_07_joint_measures_and_bases import settle_base
 from sim.rules.charter.charter_12_decisions import collect_votes, is_bound, tally, verdict_on
 from sim.rules.charter.charter_20_suspension import seat_refusal, settle_seat
 from sim.rules.charter.charter_21_observers_and_partners import status_refusal
-from sim.rules.charter.charter_27_amendment import amendment_refusal, set_charter_field
+from sim.rules.charter.charter_27_amendment import amendment_refusal, enact_amendment
 from sim.rules.charter.contributions import deploy, pay_aid
 from sim.rules.charter.ladder import next_rung, rung_after_refusal
 from sim.rules.charter.powers import is_troops, measure_refusal, owes_help
@@ -182,6 +182,7 @@ def log_motion(world, motion, crisis, adopted):
     world.rulings[row].value = proposal.value
     world.rulings[row].business = proposal.business
     world.rulings[row].claim = proposal.claim
+    world.rulings[row].riders, world.rulings[row].holdout = proposal.riders, proposal.holdout
     last = 0 if proposal.business == deals.RENEWAL else 1  # a renewal grants nothing new
     if crisis >= 0:
         below = rung_after_refusal(world, world.crises[crisis], proposal.instrument)
@@ -319,7 +320,7 @@ def carry_motion(world, setting, motion, adopted):
     elif proposal.matter == kinds.RECOGNITION:
         follow(world, motion)
     elif proposal.matter == kinds.AMENDMENT and adopted:
-        set_charter_field(world, organisation, proposal.subject, proposal.value)
+        enact_amendment(world, motion)
 
 
 @rule

@@ -12,6 +12,7 @@ from sim.rules.charter.charter_13_council import hold_due_session, keeps_council
 from sim.rules.charter.charter_17_secretariat import update_secretary
 from sim.rules.charter.charter_19_membership import leave_when_due, log_invitation_answer, take_move
 from sim.rules.charter.charter_24_budget import collect_dues
+from sim.rules.charter.charter_27_amendment import take_ratification
 from sim.rules.charter.contributions import awaits_contributions, muster, take_contribution
 from sim.rules.charter.council import decide
 from sim.rules.charter.organs import next_change, rotate_organs
@@ -22,6 +23,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER, is_new_year
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
+from sim.rules.world.queries import is_ratification
 
 PHASES = (
     ("take_answers", "government decisions: appeals, consents, contributions, renewals, membership changes"),
@@ -137,13 +139,16 @@ def take_troops(world, setting, question):
 
 @rule
 def take_seat_answer(world, setting, question):
-    """Take a member's answer on the renewal, or a state's move in membership. Clauses 11.2, 19.1, 19.3."""
+    """Take a member's answer on the renewal or an amendment, or a state's move in membership. Clauses 11.2, 19.1, 19.3, 27.4."""
     decision = world.decisions[question]
     kind, organisation, state = decision.kind, decision.organisation, decision.state
     if kind == kinds.CHANGE_MEMBERSHIP and decision.value == kinds.ASKED_IN and (decision.legal >> kinds.APPLY) & 1 == 1:
         log_invitation_answer(world, setting, question)
+    is_on_amendment = is_ratification(decision)
     close_decision(world, question)
-    if kind == kinds.RENEW:
+    if is_on_amendment:
+        take_ratification(world, organisation, state, decision.option == 1)
+    elif kind == kinds.RENEW:
         take_renewal(world, organisation, state, decision.deadline, decision.option == 1)
     else:
         take_move(world, setting, organisation, state, move=decision.option, value=decision.value)

@@ -12,9 +12,8 @@ from sim.rules.charter.treaty_06_use_of_force import is_off_member_land
 from sim.rules.compiler import rule
 from sim.rules.vocab import kinds, law
 from sim.rules.world.crises.cases import case_of, is_futile
-from sim.rules.world.facts import power_in
 from sim.rules.world.pools import declines_troops, is_caused_by_government
-from sim.rules.world.queries import has_measure, in_force, is_dormant, is_member
+from sim.rules.world.queries import has_measure, in_force, is_dormant, is_member, power_in
 from sim.rules.world.row_types import WorldRows
 
 BEYOND = (

@@ -35,7 +35,7 @@ def write_ruling(world, organisation, matter, crisis, target, sought, instrument
     ruling.subject = -1
     ruling.value = 0.0
     ruling.business = 0
-    ruling.claim = 0
+    ruling.claim, ruling.riders, ruling.holdout = 0, 0, 0
     give_answer(world, row, verdict=kinds.NO_VERDICT, reason=kinds.NO_REASON, article=0, attempt=0, last=0)
     count(world, row, yes=0, no=0, abstain=0, absent=0, barred=0)
     if crisis >= 0:

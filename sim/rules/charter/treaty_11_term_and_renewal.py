@@ -21,7 +21,7 @@ from sim.rules.vocab.calendar import DAYS_IN_YEAR, NEVER, add_years, year_of
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.memberships import set_status
 from sim.rules.world.pools import open_decision
-from sim.rules.world.queries import in_force, is_dormant, is_member
+from sim.rules.world.queries import in_force, is_dormant, is_member, is_ratification
 from sim.rules.world.rng import L_RATIFICATION, derive_key, random_uniform
 
 DAYS_IN_MONTH = DAYS_IN_YEAR / 12.0
@@ -77,7 +77,8 @@ def is_asked(world, organisation):
     for question in range(world.now[0].decisions_used):
         decision = world.decisions[question]
         if decision.serial > 0 and decision.kind == kinds.RENEW and decision.organisation == organisation:
-            return True
+            if not is_ratification(decision):
+                return True
     return False
 
 

@@ -97,12 +97,13 @@ def cut_motion(world, setting, question):
         return
     burden = clamp(decision.value, setting.parameters[0].lowest_burden, 1.0)
     if burden < world.proposals[motion].burden:
-        world.proposals[motion].burden = burden
+        world.proposals[motion].burden, world.proposals[motion].holdout = burden, 1 + decision.whom
         detail = world.proposals[motion].instrument
         log_event(
             world,
             kinds.E_AMENDED,
             who=decision.state,
+            whom=decision.whom,
             organisation=decision.organisation,
             subject=decision.subject,
             detail=detail,

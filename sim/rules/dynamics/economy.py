@@ -7,6 +7,8 @@ from sim.rules.world.budgets import budget_of
 from sim.rules.world.memberships import move_affinity
 from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.units import men_kept, share_of_leader, yearly_cost
+from sim.rules.world.yearly_counters import this_year
 
 MILLION = 1.0e6
 """USD in a million USD."""
@@ -96,6 +98,25 @@ def sell_at_a_discount(world, setting, state):
         forgone = setting.parameters[0].discount_price * group.arms_discount * world.states[state].gdp / MILLION * MONTH
         seller = world.states[group.leading]
         seller.treasury = max(0.0, seller.treasury - forgone)
+
+
+@rule
+def pay_for_units(world: WorldRows, setting: SettingRows, years: float) -> None:
+    """Charge a period's cost of each assigned unit to its owner and, by the charter's share, to the leading power."""
+    of_focus = 0.0
+    for index in range(world.units.shape[0]):
+        unit = world.units[index]
+        men = men_kept(world, unit)
+        if men > 0.0:
+            cost, borne = years * yearly_cost(world, setting, unit, men), share_of_leader(world, unit.organisation)
+            owner = world.states[unit.owner]
+            owner.treasury = max(0.0, owner.treasury - (1.0 - borne) * cost)
+            if borne > 0.0:
+                leader = world.states[world.organisations[unit.organisation].leading]
+                leader.treasury = max(0.0, leader.treasury - borne * cost)
+            of_focus += cost if unit.organisation == world.now[0].focus else 0.0
+    if of_focus > 0.0:
+        world.years[this_year(world)].unit_cost += of_focus
 
 
 @rule

@@ -14,36 +14,57 @@ from sim.rules.world.chronicle import schedule_wakeup
 from sim.rules.world.crises.expeditions import join_earlier_expedition
 from sim.rules.world.crises.memory import remember_senders
 from sim.rules.world.forces import leader_of, log_return, order_home, release_force
-from sim.rules.world.journeys import flow_of, origin_of
+from sim.rules.world.journeys import flow_of, main_source
 from sim.rules.world.lift import days_by_route
-from sim.rules.world.military.arrivals import days_to_bring, log_arrivals, log_half_strength, troops_there
+from sim.rules.world.military.arrivals import log_arrivals, log_half_strength, troops_there
+from sim.rules.world.military.flows import days_to_bring, store_flow
 from sim.rules.world.pools import crisis_slot
 from sim.rules.world.row_types import SettingRows, WorldRows
-from sim.rules.world.yearly_counters import count_days
+from sim.rules.world.yearly_counters import count_cost, count_days
 
 
 @rule
 def dispatch(world: WorldRows, setting: SettingRows, force: int, state: int) -> None:
-    """Set a contingent's route and arrival day, and charge for its airlift. On a declared route it may have to wait."""
+    """Set a contingent's route and timetable, and charge for its airlift. Troops that must sail may have to wait for lift."""
     deployment, contingent, today = world.deployments[force], world.contingents[force, state], world.now[0].day
     contingent.route, days, flow = flow_of(world, setting, force, state, contingent.troops)
-    if contingent.route == contingents.SEA and not embark(world, setting, force, state):
-        return
-    first, standby, rate, second_rate, second_lag = flow
-    contingent.first, contingent.standby, contingent.rate = first, standby, rate
-    contingent.second_rate, contingent.second_lag = second_rate, int(second_lag)
+    contingent.origin = 1 + main_source(world, setting, force, state, contingent.troops)[0]
+    if contingent.route == contingents.SEA:
+        present, ships, detached, other = flow
+        carried = embark(world, setting, force, state, origin=contingent.origin - 1, troops=ships[1])
+        if carried <= 0.0 and ships[0] == 0.0 and detached == 0.0:  # nobody would come before the ships
+            world.voyages[force, state].waiting, contingent.troops = contingent.troops, 0.0
+            return
+        contingent.troops, flow = (
+            present + detached + carried,
+            (present, (ships[0], carried, carried, 0.0, 0.0, 0.0), detached, other),
+        )
+    store_flow(contingent, flow)
     contingent.notice, contingent.unreported = int(setting.parameters[0].notice_of_others), contingent.troops
     contingent.arrives = today + days
     contingent.complete = contingent.arrives + days_to_bring(contingent.troops, flow, contingent.notice)
-    if contingent.unit >= 0:
-        world.units[contingent.unit].deployment = deployment.serial
     if contingent.lifter >= 0 and contingent.route == contingents.AIR:
-        lifter, cost = world.states[contingent.lifter], setting.parameters[0].lift_cost * contingent.troops
+        lifter, cost = world.states[contingent.lifter], setting.parameters[0].lift_cost * (contingent.troops - contingent.present)
         lifter.treasury = max(0.0, lifter.treasury - cost)
-        deployment.cost += cost
+        count_cost(world, force, cost)
     deployment.arrives = min(deployment.arrives, contingent.arrives)
     deployment.troops += contingent.troops
     world.states[state].troops_abroad += contingent.troops
+
+
+@rule
+def ship_remainder(world: WorldRows, setting: SettingRows, force: int, state: int) -> None:
+    """Send the troops that wait for lift after the rest of their contingent has set out, if there is any now."""
+    deployment, contingent, voyage = world.deployments[force], world.contingents[force, state], world.voyages[force, state]
+    carried = embark(world, setting, force, state, origin=voyage.origin, troops=voyage.waiting)
+    if carried > 0.0:
+        lands = world.now[0].day + int(days_by_route(world, setting, voyage.origin, deployment.host))
+        contingent.lag, contingent.first, contingent.standby = max(0, lands - contingent.arrives), carried, carried
+        contingent.troops, contingent.unreported = contingent.troops + carried, contingent.unreported + carried
+        contingent.complete = max(contingent.complete, lands)
+        deployment.troops += carried
+        world.states[state].troops_abroad += carried
+        schedule_wakeup(world, contingent.complete)
 
 
 @rarely_called
@@ -58,6 +79,12 @@ def dispatch_waiting(world: WorldRows, setting: SettingRows, force: int) -> None
     for state in range(world.states.shape[0]):
         if is_waiting(world, setting, force, state):
             contingent, voyage = world.contingents[force, state], world.voyages[force, state]
+            if contingent.arrives < NEVER:
+                if is_needed and contingent.troops > 0.0:
+                    ship_remainder(world, setting, force, state)
+                else:
+                    voyage.waiting = voyage.troops = 0.0
+                continue
             if is_needed:
                 contingent.troops = voyage.waiting
                 dispatch(world, setting, force, state)
@@ -112,7 +139,7 @@ def begin_withdrawal(world, setting, force):
             if contingent.arrives < NEVER:
                 longest = max(longest, days_by_route(world, setting, world.voyages[force, state].origin, deployment.host))
         elif contingent.answer == 1 and contingent.route != contingents.IN_COUNTRY:
-            way = setting.roads[origin_of(world, setting, force, state), deployment.host].distance
+            way = setting.roads[contingent.origin - 1 if contingent.origin > 0 else state, deployment.host].distance
             longest = max(longest, way / p.lift_speed)
     count_days(world, force, today - 1)
     statistics.note_troops(world)
@@ -174,7 +201,7 @@ def move(world, setting):
 def charge_upkeep(world, setting, force):
     """Charge a week's upkeep of the contingents in place. The leading power pays its charter share and senders the rest."""
     deployment = world.deployments[force]
-    leading = leader_of(world, force)
+    leading, total = leader_of(world, force), 0.0
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
         if contingent.answer == 1 and contingent.arrives <= world.now[0].day:
@@ -184,7 +211,8 @@ def charge_upkeep(world, setting, force):
                 borne = world.charters[deployment.organisation].leader_pays * millions
                 world.states[leading].treasury = max(0.0, world.states[leading].treasury - borne)
             world.states[state].treasury = max(0.0, world.states[state].treasury - (millions - borne))
-            deployment.cost += millions
+            total += millions
+    count_cost(world, force, total)
 
 
 @rule

@@ -6,7 +6,7 @@ from sim.rules.dynamics.decay import MONTH
 from sim.rules.vocab.calendar import civil
 
 QUARTER = 3
-"""Months between updates of threat perception."""
+"""Months between updates of threat perception, and between bills for units."""
 SPELL = 6
 """Months between updates of pair time series and outside patrons, which are expensive and change slowly."""
 
@@ -22,6 +22,7 @@ def monthly(world, setting):
         relations.update_outside_patrons(world, setting, SPELL * MONTH)
     if month % QUARTER == 1:
         relations.fear(world, setting)
+        economy.pay_for_units(world, setting, QUARTER * MONTH)
     economy.monthly(world, setting)
     relations.fade(world, setting)
     relations.update_cohesion(world, setting)

@@ -29,11 +29,12 @@ from sim.rules.world.crises.patrons import ask_for_own_help, is_patron_deciding,
 from sim.rules.world.crises.rounds import appease
 from sim.rules.world.forces import order_home
 from sim.rules.world.military.arrivals import extend_flow
-from sim.rules.world.military.belligerents import fighters_sent, is_fighting_force
+from sim.rules.world.military.belligerents import fighters_in, fighters_sent, is_fighting_force
 from sim.rules.world.military.reach import relief_from
 from sim.rules.world.pools import close_decision, crisis_slot, deployment_slot
 from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
 from sim.rules.world.troops import commitment_under
+from sim.rules.world.yearly_counters import count_cost
 
 WORTH_ADDING = 0.5
 """The least reinforcement that a patron sends on its own, relative to its contingent in the council's force."""
@@ -44,18 +45,25 @@ def troops_to_add(world: WorldRows, setting: SettingRows, crisis: int, patron: i
     """Return the troops that the defence lacks to match the attacker, as far as the patron can spare and carry them.
 
     A patron that has sent nobody yet aims at least at as many as the attacker has, up to a full collective force. The result is 0
-    if it is too few to send.
+    if it is too few to send. Assigned units beyond the plan never talk a patron out of its help: it counts on an ally for no more
+    than its quota, and asks whether the help is worth adding to the planned force.
     """
     p, record = setting.parameters[0], world.crises[crisis]
     holder, challenger = world.theatre_sides[record.theatre, HOLDER], world.theatre_sides[record.theatre, CHALLENGER]
-    sent, lacking = fighters_sent(world, record, patron)[0], challenger.power - holder.power
+    sent, wanted = fighters_sent(world, record, patron)[0], challenger.power - holder.power
     if sent <= 0.0:
-        lacking = max(lacking, min(challenger.start, p.planned_collective_defence * record.intensity))
-    for state in range(world.states.shape[0]):
-        troops, enemy = fighters_sent(world, record, state)
-        lacking -= troops if enemy == record.aggressor else 0.0
-    troops = min(lacking, most_own_help(world, setting, record, patron) - sent)
-    return troops if troops >= max(p.first_echelon, WORTH_ADDING * sent) else 0.0
+        wanted = max(wanted, min(challenger.start, p.planned_collective_defence * record.intensity))
+    planned = sent
+    for force in range(world.now[0].deployments_used):
+        deployment = world.deployments[force]
+        for state in range(world.states.shape[0] if is_fighting_force(world, force, record) and deployment.side == HOLDER else 0):
+            troops, quota = fighters_in(world, force, state), world.contingents[force, state].quota
+            if state != patron:
+                wanted -= min(troops, quota) if quota > 0.0 else troops
+            elif deployment.organisation >= 0:
+                planned -= max(0.0, troops - deployment.planned)
+    wanted = min(wanted, most_own_help(world, setting, record, patron))
+    return wanted - sent if wanted >= max(sent + p.first_echelon, (1.0 + WORTH_ADDING) * planned) else 0.0
 
 
 @rarely_called
@@ -112,8 +120,8 @@ def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron:
     force = open_own_help(world, record) if earlier < 0 else earlier
     if force < 0:
         return
-    deployment, contingent = world.deployments[force], world.contingents[force, patron]
-    deployment.cost += cost
+    contingent = world.contingents[force, patron]
+    count_cost(world, force, cost)
     world.states[patron].treasury = max(0.0, world.states[patron].treasury - cost)
     if earlier < 0:
         contingent.answer, contingent.troops, contingent.caveat = 1, troops, caveat

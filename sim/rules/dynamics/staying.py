@@ -35,8 +35,6 @@ def transfer_contingent(world: WorldRows, setting: SettingRows, source: int, for
     if has_voyage(world, setting, source, state):
         world.voyages[force, state] = world.voyages[source, state]
         world.voyages[force, state].deployment, world.voyages[source, state].deployment = deployment.serial, 0
-    if new.unit >= 0:
-        world.units[new.unit].deployment = deployment.serial
     leaving = max(0.0, there - troops)
     world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - (old.troops - troops - leaving))
     world.deployments[source].troops = max(0.0, world.deployments[source].troops - old.troops + leaving)

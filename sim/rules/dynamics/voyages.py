@@ -4,7 +4,6 @@ from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.chronicle import log_event
-from sim.rules.world.journeys import garrison, origin_of
 from sim.rules.world.lift import ALL_CLOSED, has_voyage, lift_for, quickest_route, take_lift
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -24,25 +23,23 @@ def troops_carried(world: WorldRows, setting: SettingRows, route: int, troops: f
 
 @rarely_called
 @rule
-def embark(world: WorldRows, setting: SettingRows, force: int, state: int) -> bool:
-    """Find lift for a contingent, and return whether it sets out. One that has to wait has no troops in the meantime."""
-    deployment, contingent, voyage = world.deployments[force], world.contingents[force, state], world.voyages[force, state]
+def embark(world: WorldRows, setting: SettingRows, force: int, state: int, origin: int, troops: float) -> float:
+    """Find lift for the troops of a contingent that must sail, and return how many do. If none do, they wait."""
+    deployment, voyage = world.deployments[force], world.voyages[force, state]
     has_waited = voyage.deployment == deployment.serial and voyage.waiting > 0.0
-    voyage.deployment, voyage.origin = deployment.serial, origin_of(world, setting, force, state)
-    voyage.route = max(ALL_CLOSED, quickest_route(world, setting, voyage.origin, deployment.host))
-    voyage.troops = contingent.troops - garrison(world, deployment.host, state)
-    carried = troops_carried(world, setting, voyage.route, voyage.troops)
+    voyage.deployment, voyage.origin, voyage.troops = deployment.serial, origin, troops
+    voyage.route = max(ALL_CLOSED, quickest_route(world, setting, origin, deployment.host))
+    carried = troops_carried(world, setting, voyage.route, troops)
     if carried <= 0.0:
         if not has_waited:
-            log_event(world, kinds.E_LIFT_AWAITED, who=state, whom=deployment.host, value=contingent.troops)
-        voyage.waiting, contingent.troops = contingent.troops, 0.0
-        return False
-    if carried < voyage.troops:
-        contingent.troops -= voyage.troops - carried
-        log_event(world, kinds.E_LIFT_SHORT, who=state, whom=deployment.host, value=contingent.troops)
+            log_event(world, kinds.E_LIFT_AWAITED, who=state, whom=deployment.host, value=troops)
+        voyage.waiting = troops
+        return 0.0
+    if carried < troops:
+        log_event(world, kinds.E_LIFT_SHORT, who=state, whom=deployment.host, value=carried)
     voyage.troops, voyage.waiting = carried, 0.0
     take_lift(world, setting.route_definitions[voyage.route].carrier, lift_for(setting, voyage.route, carried))
-    return True
+    return carried
 
 
 @rule

@@ -13,11 +13,14 @@ from sim.rules.compiler.ffi import Reals
 from sim.rules.engine.crisis_rows import has_room, is_about_crisis, note_crisis_event, note_open_crises, note_unfinished_crises
 from sim.rules.engine.day import AT_THE_DAY, OF_NOBODY, TO_BE_DRAINED, begin, simulate_until
 from sim.rules.engine.harvest import Harvest
+from sim.rules.judgement.ratification import chance_to_refuse_terms
 from sim.rules.judgement.stated_reasons import stated_term
 from sim.rules.script.readings import readings_now
 from sim.rules.vocab import deals, kinds
+from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting, World
+from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import WorldRows
 from sim.rules.world.tables.vote_terms import deciding_term
 
@@ -183,6 +186,12 @@ def collect(world: World, setting: Setting, harvested: Harvest, number: int, fil
 def collect_final(world: World, setting: Setting, harvested: Harvest, readings: Reals, number: int) -> None:
     """Store the statistics and readings of a run that has ended."""
     record_statistics(world, harvested, number)
+    focus = world.now[0].focus
+    for state in range(world.states.shape[0]):
+        seat = world.seats[focus, state]
+        has_left = seat.joined < NEVER and seat.since >= world.now[0].counted_from and seat.status != kinds.ENDED
+        is_judge = has_left or is_member(world, focus, state)
+        harvested.refusals[number, state] = chance_to_refuse_terms(world, setting, focus, state) if is_judge else 0.0
     readings_now(world, setting, readings)
 
 

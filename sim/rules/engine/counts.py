@@ -11,6 +11,7 @@ def begin_counts(world: World, setting: Setting) -> None:
     world.now["counted_from"] = world.now["day"]
     world.setbacks[...] = 0
     world.main_fight[...] = 0
+    world.years[["unit_cost", "deployment_cost", "members_lost"]] = 0
     world.dealings["kept"] = world.dealings["broken"] = 0
     for count in ("asked", "helped"):
         world.seats[f"{count}_before"] += world.seats[count]

@@ -33,8 +33,23 @@ RUN_ROW = _row(
 )  # fmt: skip
 VOTE_ROW = _row(("choice", "chosen_by", "reason", "stated"), ("probability", "own_motive"))
 CRISIS_ROW = _row(
-    ("serial", "opened", "event", "kind", "target", "aggressor", "risk", "first_asked", "reaction", "ended", "outcome", "bought",
-     "renewals", "lapsed", "departures"),
+    (
+        "serial",
+        "opened",
+        "event",
+        "kind",
+        "target",
+        "aggressor",
+        "risk",
+        "first_asked",
+        "reaction",
+        "ended",
+        "outcome",
+        "bought",
+        "renewals",
+        "lapsed",
+        "departures",
+    ),
     ("intensity", "peak", "chance", "belief", "dead", "advance", "price"),
 )
 """`outcome` is -1 for a crisis that is not fought, `advance` for one without a front, and `belief` for one whose attacker did
@@ -47,6 +62,7 @@ LAYOUT = {
     "runs": (RUN_ROW, 1),
     "years": (record(YEARS), 2),
     "seats": (record(YEAR_SEATS), 3),
+    "refusals": (np.dtype("f8"), 2),
     "deployments": (DEPLOYMENT_ROW, 2),
     "senders": (np.dtype("f8"), 3),
     "rulings": (record(RULINGS), 1),
@@ -70,6 +86,8 @@ class Harvest(Tables):
     runs: np.ndarray
     years: np.ndarray
     seats: np.ndarray
+    refusals: np.ndarray
+    """For each run and each state that was a member in it, the chance that it would refuse the terms of the last day."""
     deployments: np.ndarray
     senders: np.ndarray
     """For each force and state, the troops that arrived."""
@@ -95,7 +113,8 @@ def harvest(world: World, runs: int, rulings: int, crises: int) -> Harvest:
     years, states = world.years.shape[0], world.states.shape[0]
     shapes = {
         "runs": runs, "years": (runs, years), "seats": (runs, years, states), "deployments": (runs, DEPLOYMENTS_KEPT),
-        "senders": (runs, DEPLOYMENTS_KEPT, states), "rulings": rulings, "ruling_runs": rulings, "votes": (rulings, states),
+        "refusals": (runs, states), "senders": (runs, DEPLOYMENTS_KEPT, states),
+        "rulings": rulings, "ruling_runs": rulings, "votes": (rulings, states),
         "deals": (runs, DEALS_KEPT), "promises": (runs, DEALS_KEPT, 2),
         "crises": crises, "motives": (crises, len(ATTACK_MOTIVES)), "requests": (crises, world.organisations.shape[0]),
         "captures": (crises, 2, world.theatre_places.shape[1]),

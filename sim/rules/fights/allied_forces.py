@@ -15,9 +15,10 @@ from sim.rules.world.crises.memory import remember_leaving
 from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.crises.stakes import stake_in_force
 from sim.rules.world.forces import withdraw_contingent
-from sim.rules.world.journeys import arrival_without_airhead, garrison, readiness_of
+from sim.rules.world.journeys import arrival_without_airhead, readiness_of, troops_in_host
 from sim.rules.world.military.arrivals import troops_there
 from sim.rules.world.military.at_hand import might_of, stationed_in
+from sim.rules.world.military.flows import clear_flow, pool_flow
 from sim.rules.world.pools import deployment_slot
 from sim.rules.world.row_types import CrisisRow, FormationRow, SettingRows, WorldRows
 from sim.rules.world.troops import is_played, side_helped, to_hold
@@ -154,15 +155,12 @@ def add_contingent(world: WorldRows, setting: SettingRows, formation: FormationR
     """Add a contingent's troops and its government's might to a formation. A pooled one arrives with its larger part."""
     deployment, contingent = world.deployments[force], world.contingents[force, state]
     if contingent.troops > formation.men:
-        formation.arrives, formation.complete, formation.by_road = contingent.arrives, contingent.complete, contingent.arrives
-        formation.second_lag, formation.notice = contingent.second_lag, contingent.notice
+        formation.by_road = contingent.arrives
         if contingent.arrives >= world.now[0].day:
             formation.by_road = arrival_without_airhead(world, setting, force, state)
     formation.might += might_of(world, setting, state, deployment.host) * engaged_by(contingent.troops, need)
+    pool_flow(formation, contingent)
     formation.men += contingent.troops
-    formation.first += min(contingent.first, contingent.troops)
-    formation.standby += min(contingent.standby, contingent.troops)
-    formation.rate, formation.second_rate = formation.rate + contingent.rate, formation.second_rate + contingent.second_rate
     may_stay = deployment.organisation >= 0 and deployment.leaves >= deployment.mandate_until
     formation.leaves = NEVER if may_stay else min(deployment.leaves, deployment.mandate_until)
 
@@ -184,7 +182,7 @@ def call_guests(world, setting, theatre):
         formation = world.formations[theatre, index]
         if formation.deployment > 0:  # leave a party's own brigade alone
             formation.men, formation.might = 0.0, 0.0
-            formation.first, formation.standby, formation.rate, formation.second_rate = 0.0, 0.0, 0.0, 0.0
+            clear_flow(formation)
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if deployment.serial > 0 and deployment.crisis == contest.crisis and contest.need == 0.0:
@@ -224,8 +222,8 @@ def call_guests(world, setting, theatre):
 def call_stationed(world: WorldRows, setting: SettingRows, theatre: int, crisis: CrisisRow) -> None:
     """Keep a formation for the allies that stand in an attacked state. It defends, and commits nobody to more.
 
-    The attack draws in the share `tripwire` of them, and their government's decision to fight all that its contingent has
-    not taken.
+    The attack draws in the share `tripwire` of them, and their main owner's decision to fight all that no contingent has
+    taken.
     """
     p, index = setting.parameters[0], words.FIRST[3] - 1
     formation, owner = world.formations[theatre, index], crisis.stationed_by
@@ -242,15 +240,16 @@ def call_stationed(world: WorldRows, setting: SettingRows, theatre: int, crisis:
         formation.stood = formation.place
         formation.skill = skill_of(world, setting, owner, crisis.target, readiness)
         formation.ready, formation.tempo = p.guests_rested, p.guests_rest
-    drawn_in = p.tripwire * deployed_share(world.theatres[theatre].level) * troops
+    drawn_in, taken = p.tripwire * deployed_share(world.theatres[theatre].level) * troops, 0.0
     for force in range(world.now[0].deployments_used):
-        contingent = world.contingents[force, owner]
-        if is_here(world.theatres[theatre], world.deployments[force]) and contingent.troops > 0.0:
-            is_decided = not is_scripted_expedition(world.deployments[force]) and contingent.caveat != contingents.NO_COMBAT
-            there = troops_there(contingent, world.now[0].day) if world.theatres[theatre].is_front == 1 else contingent.troops
-            taken = min(there, garrison(world, crisis.target, owner)) if contingent.unit < 0 else 0.0
-            drawn_in = troops - taken if is_decided else min(drawn_in, troops - taken)
-    formation.men = max(0.0, drawn_in - formation.lost)
+        for state in range(world.states.shape[0] if is_here(world.theatres[theatre], world.deployments[force]) else 0):
+            contingent = world.contingents[force, state]
+            if contingent.troops > 0.0:
+                is_decided = not is_scripted_expedition(world.deployments[force]) and contingent.caveat != contingents.NO_COMBAT
+                there = troops_there(contingent, world.now[0].day) if world.theatres[theatre].is_front == 1 else contingent.troops
+                taken += min(there, troops_in_host(world, force, state))
+                drawn_in = troops if is_decided and state == owner else drawn_in
+    formation.men = max(0.0, min(drawn_in, troops - taken) - formation.lost)
 
 
 @rule

@@ -7,7 +7,7 @@ from sim.rules.vocab import contingents
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
-from sim.rules.world.military.arrivals import flow_after
+from sim.rules.world.military.flows import flow_after
 from sim.rules.world.rng import uniform_for_key
 from sim.rules.world.row_types import FormationRow, SettingRows, TheatreSideRow, WorldRows
 

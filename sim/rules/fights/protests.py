@@ -5,11 +5,13 @@ and Stephan, Why Civil Resistance Works, 2011).
 """
 
 from sim.rules.compiler import rule
+from sim.rules.fights.commitment import engaged_by
 from sim.rules.fights.marches import NEXT_DOOR, UNARMED, is_within
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import logistic, ratio, share
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.rng import uniform_for_key
+from sim.rules.world.row_types import SettingRows, WorldRows
 
 MOST_IN_STREETS = 100000.0
 """Maximum size to which a crowd grows. More people make no difference once the streets are full."""
@@ -100,11 +102,24 @@ def let_go(world, setting, theatre):
 
 
 @rule
+def allies_awaited(world: WorldRows, setting: SettingRows, theatre: int) -> float:
+    """Return how far the troops that are being raised for the government, or are due in `promise_days`, meet its need: 0 to 1."""
+    contest, today, first, troops = world.theatres[theatre], world.now[0].day, NEVER, 0.0
+    for index in range(words.FIRST[2], words.FIRST[3]):
+        guest = world.formations[theatre, index]
+        if guest.deployment > 0 and guest.men > 0.0 and guest.side == words.HOLDER and guest.promised <= today:
+            first, troops = min(first, guest.arrives), troops + guest.men
+    troops = troops if today <= first <= today + setting.parameters[0].promise_days else 0.0
+    return engaged_by(troops + (contest.mobilising if contest.against == 0 else 0.0), contest.need)
+
+
+@rule
 def refuses(world, setting, theatre, key, days):
     """Return True if police and soldiers refuse to act against a crowd in this turn, which topples the government.
 
     The probability grows with the crowd's control of the capital, its relative power, and the forces' doubt. Resolute forces
     rarely refuse, whatever the crowd's size, and their resolve is not known in advance. Limited demands lower the probability.
+    Officers who expect enough allies within days wait to see them before they change sides.
     """
     contest, police, crowd = world.theatres[theatre], world.theatre_sides[theatre, 0], world.theatre_sides[theatre, 1]
     if contest.aim != words.PROTEST or contest.turn == 0 or not is_crowd(world, theatre):
@@ -117,7 +132,8 @@ def refuses(world, setting, theatre, key, days):
         seat += (1.0 - seat) * mass * mass  # a huge crowd controls the whole capital
     elif contest.turn >= words.DAILY:
         seat = p.crowd_spread * mass * mass  # after a week, unrest spreads to the capital
-    chance = p.police_refusal * doubt * seat * mass + let_go(world, setting, theatre)
+    chance = (1.0 - allies_awaited(world, setting, theatre)) * p.police_refusal * doubt * seat * mass
+    chance += let_go(world, setting, theatre)
     if contest.modest == 1:
         chance *= p.modest_fall
     return uniform_for_key(key, DRAW_REFUSAL, 0) < chance * days

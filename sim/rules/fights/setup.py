@@ -20,6 +20,7 @@ from sim.rules.world.crises.origin import is_in_record
 from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.garrisons import army_at_home, coup_tilt, loyal_army, loyal_share
 from sim.rules.world.military.at_hand import army_in_country
+from sim.rules.world.military.flows import clear_flow
 from sim.rules.world.military.guards import edge_over
 from sim.rules.world.queries import hearing_organisation
 from sim.rules.world.rng import L_COURSE, derive_key, partial_key, uniform_for_key
@@ -341,8 +342,7 @@ def clear_formation(formation):
     formation.promised, formation.arrives, formation.by_road, formation.leaves = NEVER, NEVER, NEVER, NEVER
     formation.complete, formation.en_route, formation.marched, formation.depth = NEVER, 0.0, 0.0, 0.0
     formation.caveat, formation.stationed, formation.might = 0, 0, 0.0
-    formation.first, formation.rate, formation.standby, formation.notice = 0.0, 0.0, 0.0, 0
-    formation.second_rate, formation.second_lag = 0.0, 0
+    clear_flow(formation)
     formation.men, formation.skill, formation.ready, formation.tempo, formation.lost = 0.0, 0.0, 0.0, 0.0, 0.0
 
 

@@ -8,11 +8,13 @@ from sim.rules.judgement.escalation import judge_escalation, judge_reaction
 from sim.rules.judgement.membership import judge_invitation, judge_renewal
 from sim.rules.judgement.own_help import judge_own_help, judge_price
 from sim.rules.judgement.pledges import SURELY, pledge
+from sim.rules.judgement.ratification import judge_ratification, weigh_amendment
 from sim.rules.judgement.request import sought_by_target
 from sim.rules.judgement.vote import judge_vote, leader_leaning, note_position
 from sim.rules.vocab import kinds
 from sim.rules.world.consultation import begin_decision, end_question, note_chance
 from sim.rules.world.pools import crisis_slot, deployment_slot, proposal_slot
+from sim.rules.world.queries import is_in_voting_body, is_member, is_ratification
 from sim.rules.world.rng import derive_key
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -31,12 +33,22 @@ def answer_due(world, setting):
                 if decision.subject != subject:
                     subject, motion = decision.subject, proposal_slot(world, decision.subject)
                     lead = leader_leaning(world, setting, motion) if motion >= 0 else 0.0
+                    if motion >= 0 and world.proposals[motion].matter == kinds.AMENDMENT:
+                        weigh_for_bystanders(world, setting, motion)
                 if motion >= 0:
                     answer_vote(world, setting, question, motion, lead)
             elif decision.option < 0:
                 answer(world, setting, question)
             if decision.kind == kinds.APPEAL and decision.option == kinds.NO_INSTRUMENT:
                 note_need(world, setting, decision.subject)
+
+
+@rule
+def weigh_for_bystanders(world: WorldRows, setting: SettingRows, motion: int) -> None:
+    """Let the members that have no seat in the body that votes on an amendment judge it, since they too must ratify it."""
+    for state in range(world.states.shape[0]):
+        if is_member(world, world.proposals[motion].organisation, state) and not is_in_voting_body(world, motion, state):
+            weigh_amendment(world, setting, motion, state)
 
 
 @rule
@@ -102,7 +114,10 @@ def answer(world, setting, question):
             option, probability = judge_escalation(world, setting, crisis, step)
     elif decision.kind == kinds.RENEW:
         cause = derive_key(world.organisations[decision.organisation].number, decision.subject, 0)
-        option, probability = judge_renewal(world, setting, decision.organisation, decision.state, cause)
+        if is_ratification(decision):
+            option, probability = judge_ratification(world, setting, decision, cause)
+        else:
+            option, probability = judge_renewal(world, setting, decision.organisation, decision.state, cause)
     elif decision.kind == kinds.CHANGE_MEMBERSHIP:
         cause = derive_key(world.organisations[decision.organisation].number, decision.opened, 1)
         option, probability = judge_invitation(

@@ -1,54 +1,33 @@
-"""What governments arrange on the day of a vote for troops: which unit each would send, and who would fly it."""
+"""What governments arrange on the day of a vote for troops: who would fly whom, and whether the outvoted will comply."""
 
 from sim.rules.compiler import rarely_called, rule
+from sim.rules.judgement.outvoted import review_outvoted
 from sim.rules.vocab import contingents, kinds
-from sim.rules.vocab.calendar import NEVER
-from sim.rules.world.journeys import is_available, journey, travel_days
+from sim.rules.world.journeys import days_to_half_strength, flow_of
 from sim.rules.world.queries import is_boycotting, is_member
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 
 @rule
-def choose_unit(world: WorldRows, setting: SettingRows, force: int, state: int) -> None:
-    """Pick the unit that is large enough and arrives first, the readier of equals. Without one, troops come from several."""
-    contingent = world.contingents[force, state]
-    best, soonest = -1, NEVER
-    for unit in range(world.units.shape[0]):
-        if is_available(world, force, state, unit) and world.units[unit].personnel >= contingent.asked:
-            contingent.unit = unit
-            days = travel_days(world, setting, force, state, contingent.asked)
-            if days < soonest or (days == soonest and world.units[unit].readiness > world.units[best].readiness):
-                best, soonest = unit, days
-    contingent.unit = best
-
-
-@rule
 def offer_lift(world: WorldRows, setting: SettingRows, force: int, lifter: int, state: int) -> None:
-    """Offer to fly a friend's contingent, unless it goes faster overland or would delay the lifter's own by more than a day."""
+    """Offer to fly a friend's contingent, unless it goes faster overland or on its own aircraft."""
     contingent = world.contingents[force, state]
     cost = setting.parameters[0].lift_cost * contingent.asked
     if world.pairs[lifter, state].affinity < 0.0 or world.states[lifter].treasury < cost:
         return
-    own = world.contingents[force, lifter].asked
-    alone, undelayed = (
-        travel_days(world, setting, force, state, contingent.asked),
-        travel_days(world, setting, force, lifter, own),
-    )
+    alone = days_to_half_strength(world, setting, force, state, contingent.asked)
     contingent.lifter = lifter
-    route, days = journey(world, setting, force, state, contingent.asked)
-    if route != contingents.AIR or days > alone or travel_days(world, setting, force, lifter, own) > undelayed + 1:
+    is_flown = flow_of(world, setting, force, state, contingent.asked)[0] == contingents.AIR
+    if not is_flown or days_to_half_strength(world, setting, force, state, contingent.asked) > alone:
         contingent.lifter = -1
 
 
 @rarely_called
 @rule
 def arrange(world: WorldRows, setting: SettingRows, force: int) -> None:
-    """Choose every requested contingent's unit, and make the offers of lift of a leading power that takes part."""
+    """Make the offers of lift of a leading power that takes part."""
     deployment = world.deployments[force]
     leading = world.organisations[deployment.organisation].leading
-    for state in range(world.states.shape[0]):
-        if world.contingents[force, state].asked > 0.0:
-            choose_unit(world, setting, force, state)
     if leading < 0 or not is_member(world, deployment.organisation, leading):
         return
     takes_part = world.contingents[force, leading].asked > 0.0 or leading == deployment.host
@@ -65,3 +44,4 @@ def arrange_new_forces(world: WorldRows, setting: SettingRows) -> None:
         deployment = world.deployments[force]
         if deployment.serial > 0 and deployment.stage == kinds.MOBILISING and deployment.decided == world.now[0].day:
             arrange(world, setting, force)
+            review_outvoted(world, setting, force)

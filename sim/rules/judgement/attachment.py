@@ -3,6 +3,7 @@
 from sim.rules.compiler import rule
 from sim.rules.judgement.character import loyalty_to
 from sim.rules.judgement.terms import outside_fear
+from sim.rules.judgement.treaty import worth_of_terms
 from sim.rules.vocab import deals, kinds, questions
 from sim.rules.vocab.arithmetic import clamp, log
 from sim.rules.world.alignment import decline, turn_from
@@ -45,7 +46,18 @@ def has_base(world: WorldRows, state: int, holder: int) -> bool:
 
 @rule
 def tie(world: WorldRows, setting: SettingRows, organisation: int, state: int) -> float:
-    """Return a state's attachment to an organisation, in logits. Positive values favour membership."""
+    """Return a state's attachment to an organisation, in logits. Positive values favour membership.
+
+    The treaty's terms can deter an outsider. They do not draw one in, as it has no proof of their protection.
+    """
+    worth = worth_of_terms(world, setting, organisation, state)
+    worth = worth if is_member(world, organisation, state) else min(0.0, worth)
+    return tie_apart_from_terms(world, setting, organisation, state) + noted(world, questions.TREATY, worth)
+
+
+@rule
+def tie_apart_from_terms(world: WorldRows, setting: SettingRows, organisation: int, state: int) -> float:
+    """Return the attachment that a state would have under a plain treaty, which is far quicker to compute."""
     p = setting.parameters[0]
     group = world.organisations[organisation]
     seat = world.seats[organisation, state]

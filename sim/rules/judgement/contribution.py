@@ -151,7 +151,8 @@ def willingness(world: WorldRows, setting: SettingRows, force: int, state: int) 
         return 1.0
     if is_unable(world, force, state):
         return 0.0
-    return chance_at(world, force, state, contribution_utility(world, setting, force, state))
+    chance = chance_at(world, force, state, contribution_utility(world, setting, force, state))
+    return max(chance, world.contingents[force, state].obedience)
 
 
 @rule
@@ -168,7 +169,7 @@ def judge_contribution(world: WorldRows, setting: SettingRows, force: int, state
         u = reluctance(world, crisis, state)
     else:  # the crisis and its positions are gone
         u = random_uniform(world.now[0].seed, L_CONTRIBUTION, deployment.occasion, world.states[state].number, 0)
-    probability = 0.0 if is_unable(world, force, state) else chance_at(world, force, state, utility)
+    probability = 0.0 if is_unable(world, force, state) else max(chance_at(world, force, state, utility), contingent.obedience)
     probability = 1.0 if has_led_the_vote(world, force, state) else probability
     if contingent.caveat_ordered == 0:
         if u >= probability or u >= chance_at(world, force, state, utility - p.caveat_no_combat):

@@ -5,27 +5,18 @@ the refusal on record.
 """
 
 from sim.rules.compiler import rule
-from sim.rules.judgement.terms import can_block, is_war
+from sim.rules.judgement.terms import is_war
 from sim.rules.judgement.vote import is_away, leader_leaning, odds, weigh
+from sim.rules.judgement.vote_count import NO_VOTES, chance_of_count, count_voter, reaches
 from sim.rules.vocab import deals, kinds
-from sim.rules.vocab.arithmetic import logistic, ratio, square_root
+from sim.rules.vocab.arithmetic import logistic
 from sim.rules.world.aid_costs import part_of_bill
 from sim.rules.world.pools import IMAGINED, crisis_slot
-from sim.rules.world.queries import is_in_voting_body, noes_tolerated
+from sim.rules.world.queries import adds_obligations, is_in_voting_body
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 HALF = 0.5
-"""The continuity correction of half a vote, and the probability of yes for an undecided player."""
-NORMAL = 1.702
-"""Scale factor that makes the logistic function approximate the normal CDF to within 0.01."""
-LEAST_SPREAD = 0.0001
-"""Minimum variance of the vote share; avoids division by zero when all voters are certain."""
-
-
-@rule
-def reaches(mean, spread, needed):
-    """Return the probability that a sum of votes or payments reaches `needed`, given its mean and variance (`spread`)."""
-    return logistic(NORMAL * (mean - needed) / square_root(spread + LEAST_SPREAD))
+"""The probability of yes for an undecided player."""
 
 
 @rule
@@ -58,44 +49,22 @@ def expected(world, setting, motion, state):
 
 
 @rule
-def chance_of_little_dissent(world: WorldRows, setting: SettingRows, motion: int, tolerated: int) -> float:
-    """Return the probability that at most `tolerated` (1 or 2) of the members without a veto vote no."""
-    proposal, none, one, two = world.proposals[motion], 1.0, 0.0, 0.0
-    for state in range(world.states.shape[0]):
-        if has_a_say(world, motion, state) and not can_block(world, proposal.organisation, proposal.matter, state):
-            _, bearable = expected(world, setting, motion, state)
-            no = 1.0 - bearable
-            none, one, two = none * bearable, one * bearable + none * no, two * bearable + one * no
-    return none + one + (two if tolerated > 1 else 0.0)
-
-
-@rule
 def chance_of_adoption(world, setting, motion):
     """Return the probability that the council adopts a motion under its voting rule. Requires `weigh` for each member."""
-    proposal = world.proposals[motion]
-    organisation, matter = proposal.organisation, proposal.matter
-    procedure = world.procedures[organisation, matter]
-    unstopped, leads, voters, mean, spread, whole = 1.0, 0.0, 0.0, 0.0, 0.0, 0.0
+    proposal, count, needs_yes = world.proposals[motion], NO_VOTES, adds_obligations(world, motion)
     for state in range(world.states.shape[0]):
         if has_a_say(world, motion, state):
             yes, bearable = expected(world, setting, motion, state)
-            no = 1.0 - bearable
-            if can_block(world, organisation, matter, state):
-                unstopped *= yes if procedure.rule == kinds.UNANIMITY else 1.0 - no
-            if state == world.organisations[organisation].leading:
-                leads = yes
-            voters += 1.0
-            weight = world.seats[organisation, state].weight if procedure.rule == kinds.WEIGHTED_MAJORITY else 1.0
-            mean += weight * yes
-            spread += weight * weight * yes * (1.0 - yes)
-            whole += weight * (1.0 if procedure.abstention_counts == 1 else yes + no)
-    if procedure.rule <= kinds.UNANIMITY:
-        tolerated = noes_tolerated(world, organisation, matter)
-        return unstopped * chance_of_little_dissent(world, setting, motion, tolerated) if tolerated > 0 else unstopped
-    if procedure.rule == kinds.LEADING_POWER:
-        return leads
-    tie = HALF if procedure.rule == kinds.SIMPLE_MAJORITY else -HALF  # a tie fails a simple majority but passes the others
-    return unstopped * reaches(ratio(mean, whole), ratio(spread, whole * whole), procedure.majority + ratio(tie, voters))
+            count = count_voter(
+                world,
+                proposal.organisation,
+                proposal.matter,
+                count,
+                state=state,
+                yes=yes,
+                bearable=yes if needs_yes else bearable,
+            )
+    return chance_of_count(world, proposal.organisation, proposal.matter, count)
 
 
 @rule

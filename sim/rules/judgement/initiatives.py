@@ -5,12 +5,13 @@ membership moves. Player-controlled states take no automatic initiatives.
 """
 
 from sim.rules.compiler import rule
-from sim.rules.judgement.headcount import chance_of_adoption, is_hopeless, wants_it_on_record
+from sim.rules.judgement.headcount import is_hopeless, wants_it_on_record
+from sim.rules.judgement.holdouts import holdout_won_by_cut
 from sim.rules.judgement.membership import consider_membership, move_rng_key
 from sim.rules.judgement.position import is_contested
 from sim.rules.judgement.vote import leader_leaning, weigh
 from sim.rules.vocab import deals, kinds
-from sim.rules.vocab.arithmetic import hazard_probability, logistic
+from sim.rules.vocab.arithmetic import hazard_probability
 from sim.rules.vocab.calendar import week_of
 from sim.rules.world.calendars import is_chapter, needs_visit, use_visit, visits_left
 from sim.rules.world.pools import crisis_slot, open_decision
@@ -157,38 +158,21 @@ def work_on_motions(world, setting):
 
 
 @rule
-def chance_to_pass(world, setting, motion, utility):
-    """Return the probability that a voter with this utility does not block a motion. Abstaining does not block consensus.
-
-    In a ballot on a crisis the count decides, so no help is cut to please a voter that can be outvoted.
-    """
-    proposal = world.proposals[motion]
-    decided_by = world.procedures[proposal.organisation, proposal.matter].rule
-    if decided_by > kinds.UNANIMITY and crisis_slot(world, proposal.crisis) >= 0:
-        return chance_of_adoption(world, setting, motion)
-    if decided_by != kinds.CONSENSUS:
-        return logistic(utility)
-    return logistic(utility + setting.parameters[0].vote_abstain_band)
-
-
-@rule
 def work_on_motion(world, setting, motion, sponsor):
-    """Lobby the most doubtful voter if that may help, and scale down a motion that risks being blocked.
+    """Lobby the most doubtful voter if that may help, and scale down a motion for a member that would block it.
 
     A hopeless motion is withdrawn, unless the sponsor wants the refusal on record.
     """
     p = setting.parameters[0]
     proposal = world.proposals[motion]
     lead, leading = leader_leaning(world, setting, motion), world.organisations[proposal.organisation].leading
-    voter, doubt, worth = -1, p.lobby_doubt_high, 0.0
+    voter, doubt = -1, p.lobby_doubt_high
     for state in range(world.states.shape[0]):
         if is_member(world, proposal.organisation, state):
-            utility = weigh(world, setting, motion, state, 0.0 if state == leading else lead)
+            weigh(world, setting, motion, state, 0.0 if state == leading else lead)
             if state != sponsor and world.votes[motion, state].probability < doubt:
-                voter, doubt, worth = state, world.votes[motion, state].probability, utility
-    if voter < 0:
-        return
-    if is_hopeless(world, setting, motion):
+                voter, doubt = state, world.votes[motion, state].probability
+    if voter >= 0 and is_hopeless(world, setting, motion):
         insists = wants_it_on_record(world, setting, motion, sponsor)
         way = kinds.INSIST if insists else kinds.WITHDRAW
         act(world, sponsor, kind=kinds.AMEND, subject=proposal.serial, organisation=proposal.organisation, option=way)
@@ -196,10 +180,14 @@ def work_on_motion(world, setting, motion, sponsor):
     if proposal.matter == kinds.DECLARATION:
         return  # no influence is spent on declarations
     may_cut = proposal.burden == 1.0 and proposal.business != deals.RENEWAL
-    if may_cut and chance_to_pass(world, setting, motion, worth) < p.amend_doubt:
-        act(world, sponsor, kind=kinds.AMEND, subject=proposal.serial, organisation=proposal.organisation, value=p.amend_burden)
+    holdout = holdout_won_by_cut(world, setting, motion) if may_cut else -1
+    if holdout >= 0:
+        act(
+            world, sponsor, kind=kinds.AMEND, subject=proposal.serial, organisation=proposal.organisation, whom=holdout,
+            value=p.amend_burden,
+        )  # fmt: skip
     affordable = world.states[sponsor].influence >= p.lobby_cost + p.lobby_reserve
-    if affordable and doubt >= p.lobby_doubt_low:
+    if voter >= 0 and affordable and doubt >= p.lobby_doubt_low:
         u = random_uniform(
             world.now[0].seed, L_LOBBY, proposal.occasion, world.states[sponsor].number, world.states[voter].number
         )

@@ -2,21 +2,18 @@
 
 from sim.rules.compiler import rule
 from sim.rules.judgement.terms import outside_fear
+from sim.rules.judgement.treaty import judge_amendment
 from sim.rules.vocab import deals, kinds
-from sim.rules.vocab.arithmetic import clamp, ratio
-from sim.rules.world.business import RULE_CLAUSES, bill_of, usual_bill
+from sim.rules.vocab.arithmetic import ratio
+from sim.rules.world.business import bill_of, usual_bill
 from sim.rules.world.campaigns.clauses import gain_from_level
-from sim.rules.world.law import FIRST_DECLARED, charter_clause, value_of_clause
+from sim.rules.world.law import FIRST_DECLARED, value_of_clause
 from sim.rules.world.row_types import InterestRow, SettingRows, WorldRows
-
-NO_EXIT = charter_clause("no_exit")
-OTHER_ALLIANCES, BASE_CONSENT = charter_clause("other_alliances"), charter_clause("base_consent")
-"""The clauses that limit members' ties with outside powers. Higher values are stricter."""
 
 
 @rule
 def interest(world: WorldRows, setting: SettingRows, motion: int, voter: int, served: float) -> float:
-    """The government's own goals and, in routine business, its share of the bill, its veto and its turn in office."""
+    """The government's own goals and, in routine business, its share of the bill, a declared clause and its turn in office."""
     total = 0.0
     for interest_slot in range(world.interests.shape[1]):
         goal = world.interests[voter, interest_slot]
@@ -28,6 +25,8 @@ def interest(world: WorldRows, setting: SettingRows, motion: int, voter: int, se
         return total
     p = setting.parameters[0]
     if proposal.business == deals.AMENDMENT:
+        if proposal.subject < FIRST_DECLARED:  # the charter's own clauses have the term `treaty`
+            return total
         return total + clause_interest(
             world, setting, proposal.organisation, voter, clause=proposal.subject, value=proposal.value
         )
@@ -71,26 +70,9 @@ def need_for_help(world: WorldRows, organisation: int, state: int) -> float:
 def clause_interest(world: WorldRows, setting: SettingRows, organisation: int, voter: int, clause: int, value: float) -> float:
     """Return a member's interest in giving a clause a new value, in logits.
 
-    The leading power gains from majority voting and from a ban on leaving. Another member loses its veto or its way out, which
-    matters less the more it expects to ask for help itself. The leading power also gains from limits on outside ties, which cost
-    the others as much as they have such ties. Any other change meets a preference for the status quo. For a clause that it
-    declares, the scenario says what each member gains, and that has to overcome the same preference.
+    For a clause that it declares, the scenario says what each member gains, and that has to overcome a preference for the status
+    quo. A clause of the charter is judged by its protection and its obligations.
     """
     if clause >= FIRST_DECLARED:
         return gain_from_level(world, clause - FIRST_DECLARED, int(value), voter) - setting.parameters[0].interest_status_quo
-    p, present, direction = setting.parameters[0], value_of_clause(world, organisation, clause), 0.0
-    loss = 1.0 - need_for_help(world, organisation, voter)
-    if clause == NO_EXIT:
-        direction = value - present
-    if clause in (OTHER_ALLIANCES, BASE_CONSENT):
-        direction, loss = clamp(value - present, -1.0, 1.0), world.states[voter].outside_patron
-    for rule_clause in RULE_CLAUSES:
-        if clause == rule_clause:
-            direction = (1.0 if value > kinds.UNANIMITY else 0.0) - (1.0 if present > kinds.UNANIMITY else 0.0)
-            if value >= kinds.WEIGHTED_MAJORITY > present and world.organisations[organisation].leading != voter:
-                direction += 1.0  # the largest member would decide alone
-    if direction == 0.0:
-        return -p.interest_status_quo
-    if world.organisations[organisation].leading == voter:
-        return direction * p.interest_status_quo
-    return -p.interest_status_quo - direction * p.interest_veto * loss
+    return judge_amendment(world, setting, organisation, voter, clause=clause, value=value, motion=-1)[0]

@@ -1,7 +1,7 @@
 """Whether a state stays, leaves, freezes its membership, returns or joins. Dependence retains members; grievance repels them."""
 
 from sim.rules.compiler import always_inlined, entry, rule
-from sim.rules.judgement.attachment import tie
+from sim.rules.judgement.attachment import tie, tie_apart_from_terms
 from sim.rules.judgement.character import is_under_review, loyalty_to, new_since, rival_grouping
 from sim.rules.judgement.terms import is_war
 from sim.rules.vocab import kinds, questions
@@ -22,20 +22,28 @@ FAINTEST_WISH, STRONGEST_WISH = -12.0, 4.0
 
 
 @rule
-def judge_renewal(world, setting, organisation, state, cause):
-    """Return (option, probability of renewing), where option 1 signs the renewal. The leading power always renews.
+def chance_to_sign(world: WorldRows, setting: SettingRows, organisation: int, support: float) -> float:
+    """Return the chance that a member signs, if its habit and its tie add up to `support`.
 
     The end of a term is known months in advance, so this choice is less random than an everyday one. It is less random still
     where the treaty would renew automatically and membership is at stake only because of new law.
     """
+    resolve = setting.parameters[0].renew_resolve * (2.0 if world.charters[organisation].renewed_by_signature == 0 else 1.0)
+    return logistic((1.0 + resolve) * support)
+
+
+@rule
+def support_for_treaty(world: WorldRows, setting: SettingRows, organisation: int, state: int) -> float:
+    """Return a member's habit of signing and its tie, in logits."""
+    return noted(world, questions.HABIT, setting.parameters[0].renew_habit) + tie(world, setting, organisation, state)
+
+
+@rule
+def judge_renewal(world, setting, organisation, state, cause):
+    """Return (option, probability of renewing), where option 1 signs the renewal. The leading power always renews."""
     if world.organisations[organisation].leading == state:
         return 1, 1.0
-    p = setting.parameters[0]
-    resolve = p.renew_resolve
-    if world.charters[organisation].renewed_by_signature == 0:
-        resolve += p.renew_resolve
-    habit = noted(world, questions.HABIT, p.renew_habit)
-    probability = logistic((1.0 + resolve) * (habit + tie(world, setting, organisation, state)))
+    probability = chance_to_sign(world, setting, organisation, support_for_treaty(world, setting, organisation, state))
     u = random_uniform(world.now[0].seed, L_RENEWAL, cause, world.states[state].number, 0)
     return (1 if u < probability else 0), probability
 
@@ -86,15 +94,21 @@ def may_apply(world, setting, organisation, state):
 
 
 @rule
-def apply_rate(world, setting, organisation, state):
-    """Return the annual rate at which a non-member applies. It grows with the tie, and is 0 unless `may_apply` holds."""
+def apply_rate_at(world: WorldRows, setting: SettingRows, organisation: int, state: int, attachment: float) -> float:
+    """Return the annual rate at which a state applies if it may, and has this tie."""
     p = setting.parameters[0]
-    if not may_apply(world, setting, organisation, state):
-        return 0.0
-    strongest = clamp(tie(world, setting, organisation, state) - p.apply_threshold, FAINTEST_WISH, STRONGEST_WISH)
+    strongest = clamp(attachment - p.apply_threshold, FAINTEST_WISH, STRONGEST_WISH)
     if is_under_review(world, setting, organisation, state, kinds.APPLY):
         return p.seat_review_rate * logistic(strongest)
     return p.apply_rate * exp(p.apply_slope * strongest)
+
+
+@rule
+def apply_rate(world, setting, organisation, state):
+    """Return the annual rate at which a non-member applies. It grows with the tie, and is 0 unless `may_apply` holds."""
+    if not may_apply(world, setting, organisation, state):
+        return 0.0
+    return apply_rate_at(world, setting, organisation, state, tie(world, setting, organisation, state))
 
 
 @always_inlined
@@ -285,6 +299,11 @@ def consider_move(world, setting, organisation, state, move, years, highest, key
     u = uniform_for_key(key, world.states[state].number, world.organisations[organisation].number)
     if u >= highest:
         return False
+    if move == kinds.APPLY:  # the terms, which are slow to judge, can only lower an outsider's rate
+        if u >= years * apply_rate_at(
+            world, setting, organisation, state, tie_apart_from_terms(world, setting, organisation, state)
+        ):
+            return False
     rate = rate_of_move(world, setting, organisation, state, move)
     if u >= rate * years:  # the probability never exceeds rate times time
         return False

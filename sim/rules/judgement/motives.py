@@ -5,6 +5,7 @@ from sim.rules.compiler.row_views import reals_at
 from sim.rules.judgement import interests, position, terms, war_terms
 from sim.rules.judgement.beneficiary import concerned, outlay, service
 from sim.rules.judgement.character import character_term
+from sim.rules.judgement.ratification import weigh_amendment
 from sim.rules.vocab import deals, deeds, kinds
 from sim.rules.vocab.arithmetic import logistic, ratio
 from sim.rules.world.aid_costs import part_of_bill
@@ -44,6 +45,7 @@ def weigh_motives(world: WorldRows, setting: SettingRows, motion: int, voter: in
         world, setting, voter, leading=leading, matter=proposal.matter, subject=proposal.subject, crisis_kind=kind,
         external=external, weight=weight,
     )  # fmt: skip
+    weigh_amendment(world, setting, motion, voter)
     sum_terms(world, setting, motion, voter, is_contested)
     vote.probability = position.given_its_votes(world, crisis, voter, logistic(vote.utility))
 
@@ -165,7 +167,8 @@ def sum_terms(world: WorldRows, setting: SettingRows, motion: int, voter: int, i
     if plainness != 1.0:
         scale_terms(vote, plainness)
     if may_not_abstain(world, motion, voter) and not is_contested:  # a contested case needs its active support
-        vote.term_anticipation += abstention_band(world, setting, motion)  # without an objection, it votes yes
+        # Without an objection, it votes yes. It cannot opt out, so the room that others have to do so is nothing to it.
+        vote.term_anticipation += setting.parameters[0].vote_abstain_band
     if proposal.proposer == voter and proposal.target == voter and has_calendar(world, voter):
         vote.term_anticipation += COMMITTED  # the others follow its leaning, which leaves this term out
     vote.utility = total(vote)

@@ -81,8 +81,8 @@ def outside_fear(world, organisation, state):
     """Return the greatest threat that a state perceives from any non-member, from 0 to 1."""
     worst = 0.0
     for other in range(world.states.shape[0]):
-        if not is_member(world, organisation, other):
-            worst = max(worst, world.pairs[state, other].threat * (0.0 if other == state else 1.0))
+        if world.pairs[state, other].threat > worst and other != state and not is_member(world, organisation, other):
+            worst = world.pairs[state, other].threat
     return worst
 
 
@@ -293,13 +293,15 @@ def new_evidence(setting: SettingRows, crisis: CrisisRow) -> float:
 def legality(world, setting, crisis, instrument, weight):
     """Strength of the legal case: clear facts, treaty territory, an agreed border, and no provocation by the target.
 
-    Troops for a member also need a case for which the charter allows troops.
+    Troops for a member also need a case for which the charter allows troops. Where it allows them in a border war, the missing
+    border is no objection, and the case is never weaker than the claim of an attack would have been.
     """
     p = setting.parameters[0]
     quality = 2.0 * (crisis.clarity + new_evidence(setting, crisis)) - 1.0
     if crisis.treaty_territory == 0:
         quality -= p.legality_off_territory
-    is_disputed = crisis.delimited == 0 and crisis.ruling != law.UPHELD
+    is_covered = crisis.delimited == 0 and crisis.ruling != law.UPHELD and crisis.owed == 1 and is_troops(instrument)
+    is_disputed = crisis.delimited == 0 and crisis.ruling != law.UPHELD and not is_covered
     if is_disputed:
         quality -= p.legality_undelimited
     if crisis.self_inflicted == 1:
@@ -308,7 +310,8 @@ def legality(world, setting, crisis, instrument, weight):
     is_promised = crisis.owed == 1 or not is_member(world, crisis.organisation, crisis.target)
     if is_troops(instrument) and not is_promised and not is_weak:
         quality -= p.legality_uncovered
-    return p.vote_legality * clamp(quality, -1.0, 1.0) * (p.vote_legality_unweighed + weight)
+    strength_of_case = p.vote_legality * clamp(quality, -1.0, 1.0) * (p.vote_legality_unweighed + weight)
+    return max(strength_of_case, merits(world, setting, crisis)) if is_covered and is_war(crisis.kind) else strength_of_case
 
 
 @rule

@@ -10,8 +10,8 @@ from sim.rules.orders.edits import Refusal
 from sim.rules.orders.initiatives import Ask
 from sim.rules.vocab import contingents, kinds
 from sim.rules.world.buffer import StateBuffer
-from sim.rules.world.journeys import is_available
 from sim.rules.world.layout import Setting
+from sim.rules.world.military.assigned_troops import available_men
 from sim.rules.world.queries import is_member
 from sim.utils.language.messages import Message
 
@@ -34,7 +34,7 @@ def check_arrangement(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal
         return Refusal(None, "this state has not been asked for troops")
     if ask.option == contingents.UNIT and ask.value != 0.0:
         is_unit = ask.value == int(ask.value) and 1 <= ask.value <= len(space.world.units)
-        if not is_unit or not call(is_available, space.world, force, ask.state, int(ask.value) - 1):
+        if not is_unit or call(available_men, space.world, force, ask.state, int(ask.value) - 1) <= 0.0:
             return Refusal(None, Message("unit {:g} is not one that this state can send to this force", ask.value))
     return None
 

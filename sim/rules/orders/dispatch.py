@@ -59,6 +59,13 @@ class OpenDecision(NamedTuple):
     options: tuple[str, ...]
     deadline: date
     value: float
+    is_ratification: bool = False
+    """Whether a `renew` is on an amendment. Its `value` is then what the state gains by it, in logits."""
+
+    @property
+    def topic(self) -> str:
+        """The kind, or `ratify` for a ratification."""
+        return "ratify" if self.is_ratification else self.kind
 
 
 def option_names(kind: int, legal: int) -> tuple[str, ...]:
@@ -88,8 +95,9 @@ def decision_from_row(space: StateBuffer, place: int, names: Named | None) -> Op
     options = option_names(kind, int(row.legal))
     deadline = date.fromordinal(int(row.deadline))
     return OpenDecision(
-        int(row.serial), who, kinds.DECISION_KINDS[kind], int(row.subject), whose, options, deadline, float(row.value)
-    )
+        int(row.serial), who, kinds.DECISION_KINDS[kind], int(row.subject), whose, options, deadline, float(row.value),
+        bool(kind == kinds.RENEW and row.whom >= 0),
+    )  # fmt: skip
 
 
 def order(

@@ -26,6 +26,7 @@ TABLES = {table.name: (place, table) for place, table in enumerate(WORLD)}
 
 REFERS = {
     ("states", "heir"): "states",
+    ("charters", "force_station"): "states",
     ("states", "front"): "states",
     ("organisations", "leading"): "states",
     ("organisations", "absent_leader"): "states",

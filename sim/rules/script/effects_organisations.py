@@ -2,6 +2,7 @@
 
 from sim.rules.charter.appeals import appeal_by_motion, are_troops_moved, offer
 from sim.rules.charter.powers import claim_needed
+from sim.rules.charter.treaty_11_term_and_renewal import is_asked
 from sim.rules.compiler import rule
 from sim.rules.script.clauses import table_scripted_clause
 from sim.rules.script.interpreter import open_crisis_of
@@ -23,10 +24,11 @@ from sim.rules.vocab import kinds, law
 from sim.rules.vocab.arithmetic import logistic, share
 from sim.rules.vocab.calendar import NEVER, add_months, add_years
 from sim.rules.world.chronicle import log_event, schedule_wakeup
-from sim.rules.world.law import FIRST_DECLARED, amend
+from sim.rules.world.law import FIRST_DECLARED, amend, value_of_clause
 from sim.rules.world.pools import open_decision, open_proposal
 from sim.rules.world.queries import in_force, is_boycotting, is_member, member_count
 from sim.rules.world.rng import L_ATTENDANCE, random_uniform
+from sim.rules.world.row_types import InstructionRow, WorldRows
 
 SECRETARY = 1
 """The office of the secretary general; 0 is the chair."""
@@ -58,17 +60,18 @@ def change_organisation(world, setting, line, event, amount):
     elif step.op == PROPOSE:
         propose(world, setting, line, event)
     elif in_force(world, organisation):
-        apply_in_force_effect(world, setting, step, event, amount)
+        apply_in_force_effect(world, setting, line, event, amount)
 
 
 @rule
-def apply_in_force_effect(world, setting, step, event, amount):
+def apply_in_force_effect(world, setting, line, event, amount):
     """Apply an effect that requires a treaty in force: renewal, amendment motion, exercise, vacancy or session."""
+    step = setting.instructions[line]
     organisation = step.a
     if step.op == RENEWAL:
         ask_for_renewal(world, organisation)
     elif step.op == PROPOSE_AMENDMENT:
-        propose_amendment(world, setting, step, event)
+        propose_amendment(world, setting, line, event)
     elif step.op == EXERCISE:
         hold_exercise(world, setting, step, event, amount)
     elif step.op == VACANCY:
@@ -110,10 +113,8 @@ def create_force(world, organisation, instrument):
 @rule
 def ask_for_renewal(world, organisation):
     """Apply `renewal`: ask every member by tomorrow whether it stays, unless already asked. The current term continues."""
-    for question in range(world.now[0].decisions_used):
-        decision = world.decisions[question]
-        if decision.serial > 0 and decision.kind == kinds.RENEW and decision.organisation == organisation:
-            return
+    if is_asked(world, organisation):
+        return
     tomorrow = world.now[0].day + 1
     for state in range(world.states.shape[0]):
         if is_member(world, organisation, state):
@@ -123,31 +124,39 @@ def ask_for_renewal(world, organisation):
 
 
 @rule
-def propose_amendment(world, setting, step, event):
-    """Apply `propose_amendment` or `propose_clause`: a member tables a new value for a clause."""
-    organisation, clause, proposer = step.a, step.b, step.c
-    if clause >= FIRST_DECLARED:
-        occasion = occasion_of(world, setting, event, clause, proposer)
-        table_scripted_clause(world, setting, clause - FIRST_DECLARED, int(step.x), proposer, occasion=occasion)
-    elif is_member(world, organisation, proposer):
-        deadline = world.now[0].day + max(1, int(world.charters[organisation].days))
-        occasion = occasion_of(world, setting, event, clause, proposer)
-        none = kinds.NO_INSTRUMENT
-        open_proposal(
-            world,
-            organisation,
-            matter=kinds.AMENDMENT,
-            instrument=none,
-            sought=none,
-            crisis=0,
-            target=-1,
-            proposer=proposer,
-            subject=clause,
-            value=step.x,
-            deadline=deadline,
-            occasion=occasion,
-            attempt=0,
-        )
+def propose_amendment(world, setting, line, event):
+    """Apply `propose_amendment` or `propose_clause`: a member tables new values for clauses, as one motion.
+
+    The motion leaves out what is already law, unless all of it is.
+    """
+    step = setting.instructions[line]
+    organisation, proposer, last = step.a, step.c, line + int(step.y)
+    occasion = occasion_of(world, setting, event, step.b, proposer)
+    if step.b >= FIRST_DECLARED:
+        table_scripted_clause(world, setting, step.b - FIRST_DECLARED, int(step.x), proposer, occasion=occasion)
+        return
+    if not is_member(world, organisation, proposer):
+        return
+    first = line
+    while first <= last and is_law(world, organisation, setting.instructions[first]):
+        first += 1
+    head, none = setting.instructions[first if first <= last else line], kinds.NO_INSTRUMENT
+    motion = open_proposal(
+        world, organisation, matter=kinds.AMENDMENT, instrument=none, sought=none, crisis=0, target=-1, proposer=proposer,
+        subject=head.b, value=head.x, deadline=world.now[0].day + max(1, int(world.charters[organisation].days)),
+        occasion=occasion, attempt=0,
+    )  # fmt: skip
+    for further in range(first + 1, last + 1 if motion >= 0 else 0):
+        if not is_law(world, organisation, setting.instructions[further]):
+            rider = world.riders[motion, world.proposals[motion].riders]
+            rider.clause, rider.value = setting.instructions[further].b, setting.instructions[further].x
+            world.proposals[motion].riders += 1
+
+
+@rule
+def is_law(world: WorldRows, organisation: int, change: InstructionRow) -> bool:
+    """Return True if a clause already has the value that a row of an amendment gives it."""
+    return value_of_clause(world, organisation, change.b) == change.x
 
 
 @rule

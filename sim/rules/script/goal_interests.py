@@ -7,8 +7,9 @@ make interests, for players and computer governments alike. Batches and the repl
 from sim.rules.compiler import rule
 from sim.rules.vocab import deals, goals, kinds, law
 from sim.rules.world.business import RULE_CLAUSES
-from sim.rules.world.facts import TROOP_MEASURES, by_ballot, power_in, troops_allowed
+from sim.rules.world.facts import TROOP_MEASURES, by_ballot, troops_allowed
 from sim.rules.world.law import NUMBER, value_of_clause
+from sim.rules.world.queries import power_in
 from sim.rules.world.row_types import GoalWantRow, WorldRows
 
 GOAL_WEIGHT = 2.0

@@ -303,8 +303,8 @@ RENEWAL = effect("renewal", ("a: organisation",), "every member has to decide by
 AMEND = effect("amend", ("a: organisation", "b: clause (`sim.rules.world.law`)", "x: value"), "changes a clause as a dated fact")
 PROPOSE_AMENDMENT = effect(
     "propose_amendment",
-    ("a: organisation", "b: clause (`sim.rules.world.law`)", "c: proposer", "x: value"),
-    "puts a change of a clause to the council",
+    ("a: organisation", "b: clause (`sim.rules.world.law`)", "c: proposer", "x: value", "y: further clauses"),
+    "puts changes of clauses to the council; each further one is `b` and `x` of a row `more`",
 )
 CREATE = effect("create", ("a: organisation",), "an organisation that appears later is created")
 ENTER_INTO_FORCE = effect("enter_into_force", ("a: organisation",), "the treaty takes effect today")

@@ -239,7 +239,10 @@ E_SECRETARY = event(
 )
 E_AMENDED = event(
     "charter amended", "council",
-    ("{who} reduces its request to {organisation} to {share} of the original", "{organisation} amends its rules: {clause}"),
+    (
+        "{who} reduces its request to {organisation} to {share} of the original[, because {whom} would block the whole]",
+        "{organisation} amends its rules: {clause}",
+    ),
     Hook("amended", "the law of an organisation changes", ""),
 )
 E_IN_FORCE = event(
@@ -1005,6 +1008,18 @@ E_LEADER_TURNED = event(
     "leader turned", "offices",
     "the leader of {who} stays in office, and the government is now {detail|as before}",
     detail="character",
+)
+E_RATIFICATION_OPENED = event(
+    "ratification opened", "membership",
+    "the amendment adds obligations, so each member of {organisation} must ratify it or leave",
+)
+E_RATIFICATION_REFUSED = event(
+    "ratification refused", "membership",
+    "{who} {who:sg=refuses|pl=refuse} to ratify the amendment of {treaty}",
+)
+E_OUTVOTED_LEAVING = event(
+    "outvoted member leaving", "membership",
+    "{who} will not stay in {organisation} after being outvoted on troops for {whom|an ally}",
 )
 # fmt: on
 

@@ -76,6 +76,11 @@ RULINGS = ("none", "upheld", "rejected")
 """What a council has ruled on the claim that a crisis is the graver case."""
 UNRULED, UPHELD, REJECTED = range(3)
 
+AS_LISTED = -1.0
+"""The men or the readiness of a rapid reaction force whose charter leaves them to its units."""
+AT_OWNERS, AT_HOMES = -1, -2
+"""The station of a force whose units stand in their owners' countries, and of one whose charter leaves that to its units."""
+
 ELSEWHERE = 64
 """Multiplier used by `under_law_of`; greater than the number of legal functions."""
 

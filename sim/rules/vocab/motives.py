@@ -116,4 +116,8 @@ T_WEARINESS = motive(
     "weariness", "hourglass", "weariness of the war", "it is ready to fight on", "it is tired of the war",
     carries_over=False,
 )
+T_TREATY = motive(
+    "treaty", "scale", "the treaty's terms", "the new terms give it more than they ask",
+    "the new terms ask more of it than they give", carries_over=False,
+)
 # fmt: on

@@ -19,7 +19,7 @@ MOTIVES = tuple(dict.fromkeys((*_OWN, *(one.listed_as for one in VOTE_MOTIVES)))
     RIVALRY_WITH_LEADER, BASE, REACH,
 ) = range(33)  # fmt: skip
 """The motives of an attack from `REACH` to "opening" are in the order of `history.ATTACK_MOTIVES`."""
-PROSPECTS, CHARACTER, SOVEREIGNTY = map(MOTIVES.index, ("prospects", "character", "sovereignty"))
+PROSPECTS, CHARACTER, SOVEREIGNTY, TREATY = map(MOTIVES.index, ("prospects", "character", "sovereignty", "treaty"))
 ESTRANGEMENT, TURN, DECLINE = range(42, 45)
 OF_VOTE_TERM = tuple(MOTIVES.index(one.listed_as) for one in VOTE_MOTIVES)
 """The motive under which a contribution, or a patron's own help, lists each term that it takes over from the vote."""

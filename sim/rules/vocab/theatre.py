@@ -13,6 +13,8 @@ OUTCOMES = ("running", "held", "settled", "frozen_line", "territory_lost", "gove
 - government_fallen: the holder loses power.
 """
 RUNNING, HELD_OUT, SETTLED, FROZEN_LINE, TERRITORY_LOST, GOVERNMENT_FALLEN = range(6)
+LOST_OUTCOMES = (FROZEN_LINE, TERRITORY_LOST, GOVERNMENT_FALLEN)
+"""The outcomes in which the target has lost land or its government."""
 
 AIMS = ("none", "raid", "clash", "land", "power", "protest")
 """What the challenger wants.

@@ -168,6 +168,7 @@ def begin_promise(world: WorldRows, setting: SettingRows, deal: int, side: int) 
     if term == deals.SHORTER_MANDATE:
         motion = proposal_slot(world, promise.subject)
         if motion >= 0:
+            world.proposals[motion].holdout = 1 + promise.creditor
             world.proposals[motion].burden = min(world.proposals[motion].burden, setting.parameters[0].lowest_burden)
     elif term == deals.JOIN or term == deals.LEAVE:
         change_seat(world, organisation, promise.debtor, kinds.APPLY if term == deals.JOIN else kinds.GIVE_NOTICE)

@@ -1,28 +1,14 @@
 """Facts about troops, places, members and the charter that conditions and goals ask about."""
 
 from sim.rules.compiler import rule
-from sim.rules.vocab import deals, kinds, law
+from sim.rules.vocab import deals, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.world.pools import crisis_slot
+from sim.rules.world.queries import power_in
 from sim.rules.world.row_types import WorldRows
 
 TROOP_MEASURES = sum(1 << measure for measure in kinds.TROOPS)
 """The bits of the measures that send troops."""
-
-
-@rule
-def power_in(world: WorldRows, organisation: int, case: int) -> int:
-    """Return the index in `powers` that governs a case: its own entry, else the wider case's, else the default.
-
-    Cases abroad and cases against a government never fall back to another entry.
-    """
-    written = world.powers[organisation, case - 1].measures != 0
-    wider = law.WIDER_CASE[case]
-    if written or case >= law.ABROAD:
-        return case - 1
-    if wider > 0 and world.powers[organisation, wider - 1].measures != 0:
-        return wider - 1
-    return law.OTHERWISE - 1
 
 
 @rule

@@ -84,14 +84,10 @@ def attach_to_next_crisis(world: WorldRows, force: int) -> None:
 @rule
 def release_force(world: WorldRows, force: int) -> None:
     """Release a force's troops and its slot in the pool."""
-    deployment = world.deployments[force]
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
         if contingent.arrives < NEVER:
             world.states[state].troops_abroad = max(0.0, world.states[state].troops_abroad - contingent.troops)
         contingent.troops = 0.0
         contingent.arrives = NEVER
-    for unit in range(world.units.shape[0]):
-        if world.units[unit].deployment == deployment.serial:
-            world.units[unit].deployment = 0
     free_deployment(world, force)

@@ -36,6 +36,7 @@ class World(Tables):
     theatre_places: np.ndarray
     formations: np.ndarray
     proposals: np.ndarray
+    riders: np.ndarray
     votes: np.ndarray
     decisions: np.ndarray
     deployments: np.ndarray

@@ -80,15 +80,20 @@ def has_voyage(world: WorldRows, setting: SettingRows, force: int, state: int) -
 
 @rule
 def delay_arrival(world: WorldRows, force: int, state: int, day: int) -> None:
-    """Postpone a contingent that is on its way to `day`, and with it the arrival of its force."""
+    """Postpone to `day` the ships of a contingent that are on their way. Its troops that come earlier keep their days."""
     contingent, deployment = world.contingents[force, state], world.deployments[force]
-    if world.now[0].day < contingent.arrives < day:
-        contingent.arrives, contingent.complete = day, day
-        if deployment.stage == kinds.MOVING:
-            deployment.arrives = NEVER
-            for sender in range(world.states.shape[0]):
-                deployment.arrives = min(deployment.arrives, world.contingents[force, sender].arrives)
-        schedule_wakeup(world, day)
+    if not world.now[0].day < contingent.arrives + contingent.lag < day:
+        return
+    contingent.complete = max(contingent.complete, day)
+    schedule_wakeup(world, day)
+    if contingent.lag > 0 or contingent.detached > 0.0:
+        contingent.lag = day - contingent.arrives
+        return
+    contingent.arrives = day
+    if deployment.stage == kinds.MOVING:
+        deployment.arrives = NEVER
+        for sender in range(world.states.shape[0]):
+            deployment.arrives = min(deployment.arrives, world.contingents[force, sender].arrives)
 
 
 @rule
@@ -104,7 +109,8 @@ def carry_contingent(world: WorldRows, setting: SettingRows, force: int, state: 
         delay_arrival(world, force, state, next_week_start(world.now[0].day) + 1)
         return
     if voyage.route >= 0 and route != voyage.route:
-        delay_arrival(world, force, state, contingent.arrives + int(world.routes[route].days - world.routes[voyage.route].days))
+        detour = int(world.routes[route].days - world.routes[voyage.route].days)
+        delay_arrival(world, force, state, contingent.arrives + contingent.lag + detour)
     voyage.route = route
     take_lift(world, setting.route_definitions[route].carrier, lift_for(setting, route, min(voyage.troops, contingent.troops)))
 

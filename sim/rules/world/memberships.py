@@ -7,6 +7,7 @@ from sim.rules.world.chronicle import log_event
 from sim.rules.world.queries import in_force, is_member
 from sim.rules.world.row_types import WorldRows
 from sim.rules.world.tables.quantities import LEAST_SUPPORT, MOST_SUPPORT
+from sim.rules.world.yearly_counters import this_year
 
 
 @rule
@@ -46,7 +47,9 @@ def set_status(world, organisation, state, status, event):
     before = seat.status
     if before == status or before == kinds.ENDED:
         return
-    seat.status = status
+    was_member, seat.status = is_member(world, organisation, state), status
+    if was_member and not is_member(world, organisation, state) and status != kinds.ENDED and organisation == world.now[0].focus:
+        world.years[this_year(world)].members_lost += 1
     seat.since = world.now[0].day
     world.now[0].seats_awaited += awaits_a_date(status) - awaits_a_date(before)
     if status == kinds.MEMBER and before != kinds.FROZEN and before != kinds.LEAVING:

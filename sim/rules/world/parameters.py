@@ -17,6 +17,7 @@ from sim.rules.world.params.history import HISTORY_PARAMETERS
 from sim.rules.world.params.judgement import JUDGEMENT_PARAMETERS
 from sim.rules.world.params.script import SCRIPT_PARAMETERS
 from sim.rules.world.params.theatre import THEATRE_PARAMETERS
+from sim.rules.world.params.treaty import TREATY_PARAMETERS
 from sim.rules.world.params.wars import WAR_PARAMETERS
 from sim.rules.world.tables.order import setting_tables
 
@@ -33,6 +34,7 @@ PARAMETERS: tuple[Parameter, ...] = (
     *CALENDAR_PARAMETERS,
     *FINANCE_PARAMETERS,
     *WAR_PARAMETERS,
+    *TREATY_PARAMETERS,
 )
 
 

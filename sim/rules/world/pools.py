@@ -11,6 +11,7 @@ from sim.rules.vocab import calendars, deeds, kinds, law
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import fail, log_event, new_serial, schedule_wakeup
 from sim.rules.world.military.at_hand import note_troops_at_onset
+from sim.rules.world.military.flows import clear_flow
 from sim.rules.world.queries import (
     has_measure,
     hearing_organisation,
@@ -361,7 +362,9 @@ def open_proposal(
             proposal.opened = world.now[0].day
             proposal.deadline = deadline
             proposal.attempt = attempt
-            proposal.business = 0
+            proposal.business, proposal.riders, proposal.holdout = 0, 0, 0
+            for index in range(world.riders.shape[1]):
+                world.riders[motion, index].clause, world.riders[motion, index].value = 0, 0.0
             proposal.claim = law.NO_FUNCTION
             proposal.verdict = kinds.NO_VERDICT
             proposal.reason = kinds.NO_REASON
@@ -395,7 +398,7 @@ def clear_vote(vote):
     vote.lobbied = 0.0
     vote.pays = 0.0
     vote.pledge = 0.0
-    vote.own_motive = 0.0
+    vote.own_motive, vote.treaty_gain, vote.is_obliged = 0.0, 0.0, 0
     vote.deed, vote.deed_day, vote.on_claim = deeds.NO_DEED, 0, kinds.NO_CHOICE
     vote.front, vote.beneficiary, vote.patron = -1, -1, -1
     values = reals_at(vote, FIRST_TERM, TERMS)
@@ -486,10 +489,10 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
                 contingent.arrives = NEVER
                 contingent.probability = 0.0
                 contingent.answer = 0
-                contingent.caveat, contingent.caveat_ordered, contingent.route = 0, 0, 0
+                contingent.caveat, contingent.caveat_ordered, contingent.route, contingent.origin = 0, 0, 0, 0
                 contingent.unit, contingent.lifter, contingent.complete = -1, -1, NEVER
-                contingent.first, contingent.rate, contingent.standby, contingent.unreported = 0.0, 0.0, 0.0, 0.0
-                contingent.second_rate, contingent.second_lag, contingent.notice = 0.0, 0, 0
+                contingent.quota, contingent.from_units, contingent.obedience, contingent.unreported = 0.0, 0.0, 0.0, 0.0
+                clear_flow(contingent)
             if organisation < 0:  # each sender of an expedition is logged instead
                 return force
             log_event(

@@ -1,8 +1,8 @@
 """Common queries on the world state, shared by all layers."""
 
 from sim.rules.compiler import rule
-from sim.rules.vocab import kinds
-from sim.rules.world.row_types import CrisisRow, ProposalRow, SettingRows, WorldRows
+from sim.rules.vocab import kinds, law
+from sim.rules.world.row_types import CrisisRow, DecisionRow, ProposalRow, SettingRows, WorldRows
 
 ALL_MEMBERS = 9
 """Organ number that selects the full council where another organ would otherwise decide."""
@@ -76,19 +76,32 @@ def is_ruling(proposal: ProposalRow) -> bool:
 
 @rule
 def has_limited_format(world: WorldRows, motion: int) -> bool:
-    """Return True if a motion may bind only those that vote for it. A ruling binds all or none."""
+    """Return True if a motion may bind only those that vote for it. A ruling or a new obligation binds all or none."""
     proposal = world.proposals[motion]
-    return world.procedures[proposal.organisation, proposal.matter].limited_format == 1 and not is_ruling(proposal)
+    is_divisible = not is_ruling(proposal) and not adds_obligations(world, motion)
+    return world.procedures[proposal.organisation, proposal.matter].limited_format == 1 and is_divisible
+
+
+@rule
+def sits_in(world: WorldRows, organisation: int, organ: int, state: int) -> bool:
+    """Return True if a member sits in an organ, counted from 1. All sit in the full council."""
+    return organ == 0 or organ == ALL_MEMBERS or (world.seats[organisation, state].sits_in >> (organ - 1)) & 1 == 1
 
 
 @rule
 def is_in_voting_body(world, motion, state):
     """Return True if a state belongs to the body that votes on a motion: the full council or an organ."""
     proposal = world.proposals[motion]
-    if not is_member(world, proposal.organisation, state):
-        return False
-    organ = proposal.organ
-    return organ == 0 or organ == ALL_MEMBERS or (world.seats[proposal.organisation, state].sits_in >> (organ - 1)) & 1 == 1
+    return is_member(world, proposal.organisation, state) and sits_in(world, proposal.organisation, proposal.organ, state)
+
+
+@rule
+def adds_obligations(world: WorldRows, motion: int) -> bool:
+    """Return True for an amendment that adds to any member's obligations. Its votes must have been weighed."""
+    for state in range(world.states.shape[0] if world.proposals[motion].matter == kinds.AMENDMENT else 0):
+        if world.votes[motion, state].is_obliged == 1:
+            return True
+    return False
 
 
 @rule
@@ -229,7 +242,9 @@ def is_open_for_signature(world: WorldRows, organisation: int) -> bool:
 
 @rule
 def has_measure(world, organisation, measure):
-    """Return True if a measure is on an organisation's ladder. A force counts only once it has been created."""
+    """Return True if a measure is on an organisation's ladder. A force counts once it is created, or the charter gives it men."""
+    if measure == kinds.RAPID_REACTION_FORCE and world.charters[organisation].force_men >= 0.0:
+        return world.charters[organisation].force_men > 0.0
     if world.rungs[organisation, measure].rung == 0:
         return False
     if measure == kinds.PEACEKEEPERS:
@@ -252,3 +267,24 @@ def noes_tolerated(world: WorldRows, organisation: int, matter: int) -> int:
     """Return how many members without a veto of their own may vote no on a matter without breaking the consensus."""
     is_consensus = world.procedures[organisation, matter].rule == kinds.CONSENSUS
     return world.charters[organisation].dissent if matter == kinds.USE_OF_FORCE and is_consensus else 0
+
+
+@rule
+def is_ratification(decision: DecisionRow) -> bool:
+    """Return True for a decision on an amendment. `whom` is its proposer, and `value` what the member gains by it in logits."""
+    return decision.kind == kinds.RENEW and decision.whom >= 0
+
+
+@rule
+def power_in(world: WorldRows, organisation: int, case: int) -> int:
+    """Return the index in `powers` that governs a case: its own entry, else the wider case's, else the default.
+
+    Cases abroad and cases against a government never fall back to another entry.
+    """
+    written = world.powers[organisation, case - 1].measures != 0
+    wider = law.WIDER_CASE[case]
+    if written or case >= law.ABROAD:
+        return case - 1
+    if wider > 0 and world.powers[organisation, wider - 1].measures != 0:
+        return wider - 1
+    return law.OTHERWISE - 1

@@ -210,6 +210,9 @@ class CharterRow:
     needs: int
     contestable: int
     dissent: int
+    force_men: float
+    force_readiness: float
+    force_station: int
 
 
 class ProcedureRow:
@@ -513,12 +516,21 @@ class FormationRow:
     promised: int
     arrives: int
     complete: int
+    present: float
+    notice: int
+    lag: int
     first: float
+    standby: float
     rate: float
     second_rate: float
     second_lag: int
-    standby: float
-    notice: int
+    detached: float
+    detached_lag: int
+    detached_first: float
+    detached_standby: float
+    detached_rate: float
+    detached_second_rate: float
+    detached_second_lag: int
     en_route: float
     by_road: int
     leaves: int
@@ -556,6 +568,15 @@ class ProposalRow:
     organ: int
     business: int
     claim: int
+    riders: int
+    holdout: int
+
+
+class RiderRow:
+    """A row of `world.riders`."""
+
+    clause: int
+    value: float
 
 
 class VoteRow:
@@ -575,6 +596,8 @@ class VoteRow:
     beneficiary: int
     patron: int
     on_claim: int
+    treaty_gain: float
+    is_obliged: int
     term_habit: float
     term_solidarity: float
     term_shared_threat: float
@@ -594,6 +617,7 @@ class VoteRow:
     term_promises: float
     term_character: float
     term_weariness: float
+    term_treaty: float
 
 
 class DecisionRow:
@@ -645,21 +669,34 @@ class ContingentRow:
     """A row of `world.contingents`."""
 
     asked: float
+    quota: float
     troops: float
+    from_units: float
+    obedience: float
     arrives: int
     probability: float
     answer: int
     complete: int
+    present: float
+    notice: int
+    lag: int
     first: float
+    standby: float
     rate: float
     second_rate: float
     second_lag: int
-    standby: float
-    notice: int
+    detached: float
+    detached_lag: int
+    detached_first: float
+    detached_standby: float
+    detached_rate: float
+    detached_second_rate: float
+    detached_second_lag: int
     unreported: float
     caveat: int
     caveat_ordered: int
     route: int
+    origin: int
     unit: int
     lifter: int
 
@@ -691,7 +728,6 @@ class UnitRow:
     since: int
     until: int
     readiness: float
-    deployment: int
     home: int
 
 
@@ -731,6 +767,9 @@ class YearRow:
     interoperability: float
     members: int
     drugs_seized: float
+    unit_cost: float
+    deployment_cost: float
+    members_lost: int
 
 
 class YearSeatRow:
@@ -771,6 +810,8 @@ class RulingRow:
     value: float
     business: int
     claim: int
+    riders: int
+    holdout: int
 
 
 class RulingVoteRow:
@@ -790,6 +831,8 @@ class RulingVoteRow:
     beneficiary: int
     patron: int
     on_claim: int
+    treaty_gain: float
+    is_obliged: int
     term_habit: float
     term_solidarity: float
     term_shared_threat: float
@@ -809,6 +852,7 @@ class RulingVoteRow:
     term_promises: float
     term_character: float
     term_weariness: float
+    term_treaty: float
 
 
 class ChronicleRow:
@@ -1471,6 +1515,8 @@ class WorldTables(Protocol):
     @property
     def proposals(self) -> Rows[int, ProposalRow]: ...
     @property
+    def riders(self) -> Rows[tuple[int, int], RiderRow]: ...
+    @property
     def votes(self) -> Rows[tuple[int, int], VoteRow]: ...
     @property
     def decisions(self) -> Rows[int, DecisionRow]: ...
@@ -1965,7 +2011,6 @@ class ParameterRow:
     lobby_doubt_low: float
     lobby_doubt_high: float
     amend_burden: float
-    amend_doubt: float
     withdraw_doubt: float
     record_grievance: float
     press_rate: float
@@ -2240,7 +2285,6 @@ class ParameterRow:
     business_slight: float
     secretary_influence: float
     interest_bill: float
-    interest_veto: float
     interest_status_quo: float
     calendar_pledge: float
     calendar_rival: float
@@ -2318,6 +2362,19 @@ class ParameterRow:
     war_word: float
     vote_weariness: float
     reinforcement: float
+    unit_cost: float
+    unit_cost_ready: float
+    unit_cost_abroad: float
+    treaty_obligations: float
+    treaty_protection: float
+    treaty_refusal: float
+    treaty_contested: float
+    treaty_veto: float
+    treaty_restraint: float
+    treaty_bill: float
+    treaty_guests: float
+    outvoted_obedience: float
+    outvoted_exit: float
 
 
 class TraitRow:

@@ -57,3 +57,13 @@ def count_days(world: WorldRows, force: int, last: int) -> None:
     first = max(deployment.arrives, ordinal(year_of(world.now[0].day), 1, 1))
     if first <= last and deployment.organisation == world.now[0].focus:
         world.years[this_year(world)].deployment_days += float(last - first + 1)
+
+
+@rule
+def count_cost(world: WorldRows, force: int, millions: float) -> None:
+    """Add to a force's cost, and to the year's if the focus organisation has sent it or a patron defends a member with it."""
+    deployment, focus = world.deployments[force], world.now[0].focus
+    deployment.cost += millions
+    is_own_help = deployment.organisation < 0 and deployment.instrument == kinds.COLLECTIVE_DEFENCE
+    if deployment.organisation == focus or (is_own_help and is_member(world, focus, deployment.host)):
+        world.years[this_year(world)].deployment_cost += millions

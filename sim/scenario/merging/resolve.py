@@ -15,10 +15,10 @@ from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.merging.cuts import path_of
 from sim.scenario.merging.extends import Layer, read_with_parents, translate_texts
 from sim.scenario.merging.incomplete_crises import incomplete_crises
+from sim.scenario.merging.levers import apply_levers
 from sim.scenario.merging.reference_owner import mark_free_history, settle_reference
 from sim.scenario.merging.templates import expand_shorthand
 from sim.scenario.merging.vanished_entries import read_without_vanished
-from sim.scenario.merging.voting import apply_voting
 from sim.scenario.merging.what_if import imply_start, start_of
 from sim.scenario.migration.retired import RETIRED_PARAMETERS
 from sim.scenario.models.event_search import suggest_event
@@ -223,8 +223,8 @@ def resolve(name_or_path: str | os.PathLike[str], overrides: Iterable[str] = ())
 
         faults += overridden(written, given, applied)
     imply_start(written, [layer.written for layer in layers])
-    about_voting = apply_voting(written, [layer.written for layer in layers], start_of(written))
-    faults += [fault for fault in about_voting if fault.severity == "error"]
+    about_levers = apply_levers(written, [layer.written for layer in layers], start_of(written))
+    faults += [fault for fault in about_levers if fault.severity == "error"]
     if faults:
         raise ScenarioError(faults)
     if incomplete_crises(written):

@@ -15,7 +15,7 @@ from sim.scenario.reader.document import KeyPath
 STATE_KEYS = frozenset({
     "about", "aggressor", "base", "by", "by_request_of", "chair", "commander", "control", "decider", "for", "heir", "held_by",
     "holder", "home", "host", "in", "into", "leading", "location", "names", "of", "other", "owner", "payer", "play", "secretary",
-    "sponsor", "target", "whom", *STATE_LISTS, *(name for name, sorts in TAKES.items() if STATE in sorts),
+    "sponsor", "station", "target", "whom", *STATE_LISTS, *(name for name, sorts in TAKES.items() if STATE in sorts),
 })  # fmt: skip
 """The keys whose value, or whose list's items, may be states."""
 KEYED_BY_STATE = frozenset(

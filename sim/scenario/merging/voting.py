@@ -11,7 +11,7 @@ from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
 from sim.scenario.merging.removals import mapping_entries
-from sim.scenario.reader.document import Document
+from sim.scenario.reader.document import Document, KeyPath
 from sim.scenario.reader.merged_source import MergedSource
 
 CRISIS_MATTERS = ("use_of_force", "aid", "statement")
@@ -60,14 +60,13 @@ def apply_voting(written: MergedSource, layers: Sequence[MergedSource], start: s
     if voting is None or isinstance(voting, dict | list):  # validation reports the type
         return []
     file, rule = file_of(written, ("voting",)), rule_for(str(voting))
-    origin, faults = written.origin(("voting",)), [] if rule else [_unknown_rule(written, str(voting))]
+    origin, faults = written.origin(("voting",)), [] if rule else [unknown_rule(written, ("voting",))]
     written.drop(("voting",))  # a flat copy has the result, and must not apply it again
     if rule is None:
         return faults
-    depth = next((index for index, layer in enumerate(layers) if file in files_in([layer])), len(layers) - 1)
-    own = files_in(layer for layer in layers[depth:] if "extends" in layer.data) | {OPTION}
+    later, own = later_layers(layers, file)
     focus = written.data.get("focus")
-    matters = [matter for matter in CRISIS_MATTERS if not _is_rewritten(written, layers[depth + 1 :], file, matter)]
+    matters = [matter for matter in CRISIS_MATTERS if not _is_rewritten(written, later, file, matter)]
     for name, event in mapping_entries(written.data.get("events")):
         amended = list(_amended_votes(event.get("do"), focus)) if str(event.get("at") or "9") >= (start or "") else []
         if amended and (name == AMENDMENT or file_of(written, ("events", name, "do")) not in own):
@@ -87,11 +86,19 @@ def apply_voting(written: MergedSource, layers: Sequence[MergedSource], start: s
     return faults
 
 
-def _unknown_rule(written: MergedSource, voting: str) -> Diagnostic:
+def later_layers(layers: Sequence[MergedSource], file: str) -> tuple[Sequence[MergedSource], set[str]]:
+    """Return the layers after that of a lever's file, and the files whose amendments the lever does not overrule."""
+    depth = next((index for index, layer in enumerate(layers) if file in files_in([layer])), len(layers) - 1)
+    return layers[depth + 1 :], files_in(layer for layer in layers[depth:] if "extends" in layer.data) | {OPTION}
+
+
+def unknown_rule(written: MergedSource, path: KeyPath) -> Diagnostic:
+    """Return the error for the value of `voting` at a path, for which `rule_for` has no rule."""
     known = "write `consensus`, `ballot` (a simple majority), `unanimity` or a fraction above half, such as `2/3`"
+    voting = str(written.value(path))
     hint = TWO_MEANINGS.get(_plain(voting))
     key, cause = ("ambiguous-name", "has two meanings") if hint else ("unknown-name", "is no voting rule")
-    return written.fault(key, ("voting",), f"voting: {quote(voting)} {cause}", hint or did_you_mean(voting, RULES) or known)
+    return written.fault(key, path, f"voting: {quote(voting)} {cause}", hint or did_you_mean(voting, RULES) or known)
 
 
 def _overruled(written: MergedSource, override: Document, event: str, voting: str) -> Diagnostic:
@@ -112,11 +119,16 @@ def _is_rewritten(written: MergedSource, later: Sequence[MergedSource], file: st
 
 
 def _amended_votes(node: Any, focus: Any) -> Iterator[dict[str, Any]]:
-    """Yield the `votes` of every amendment to an organisation among some effects, however deeply they are nested."""
-    if isinstance(node, dict) and node.get("organisation") == focus and isinstance(changes := node.get("set"), dict):
-        yield from (votes for votes in [changes.get("votes")] if isinstance(votes, dict))
+    """Yield the `votes` of every amendment to an organisation among some effects."""
+    return (votes for changes in amendments_in(node, focus) if isinstance(votes := changes.get("votes"), dict))
+
+
+def amendments_in(node: Any, organisation: Any) -> Iterator[dict[str, Any]]:
+    """Yield the `set` of every amendment to an organisation among some effects, however deeply they are nested."""
+    if isinstance(node, dict) and node.get("organisation") == organisation and isinstance(changes := node.get("set"), dict):
+        yield changes
     for child in node.values() if isinstance(node, dict) else node if isinstance(node, list) else ():
-        yield from _amended_votes(child, focus)
+        yield from amendments_in(child, organisation)
 
 
 def _gives_rule(votes: dict[str, Any], matter: str) -> bool:

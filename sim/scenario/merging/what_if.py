@@ -1,4 +1,4 @@
-"""The shorthand of a what-if: the id and title that it may omit, and its keys `start` and `voting`."""
+"""The shorthand of a what-if: the id and title that it may omit, and its `start`, and the treaty's levers."""
 
 import re
 import unicodedata
@@ -9,8 +9,8 @@ from pathlib import Path
 from sim.scenario.errors import Diagnostic, SourceLocation
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
 from sim.scenario.merging.inherited_game import GAME, SHOWN_OF_EVENT
+from sim.scenario.merging.levers import LEVER_EVENTS, apply_levers
 from sim.scenario.merging.removals import mapping_entries
-from sim.scenario.merging.voting import AMENDMENT, apply_voting
 from sim.scenario.reader.discovery import MAIN_FILE, shipped_id
 from sim.scenario.reader.document import IDENTIFIER, Document, KeyPath
 from sim.scenario.reader.ignore_comments import without_ignored
@@ -63,14 +63,14 @@ def drop_the_past(inherited: MergedSource) -> None:
 
 
 def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> list[Diagnostic]:
-    """Write out what `start` and `voting` imply, in place. A value of the wrong type is left for validation to report.
+    """Write out what `start` and the levers imply, in place. A value of the wrong type is left for validation to report.
 
     Args:
         written: The merged scenario, with its overrides.
         layers: What each of its main files writes with its includes, base first.
 
     Returns:
-        The diagnostics about an author's events and bookmarks that are dated before `start`, and about `voting`.
+        The diagnostics about an author's events and bookmarks that are dated before `start`, and about the levers.
     """
     imply_start(written, layers)
     start = start_of(written)
@@ -83,7 +83,7 @@ def expand_what_if(written: MergedSource, layers: Sequence[MergedSource]) -> lis
         if not is_dropped and any(str(mark.get("day")) < start for mark in marks):
             for section in GAME:
                 written.drop((section,))
-    return faults + apply_voting(written, layers, start)
+    return faults + apply_levers(written, layers, start)
 
 
 def start_of(written: MergedSource) -> str | None:
@@ -113,7 +113,7 @@ def dated_too_early(written: MergedSource, layers: Sequence[MergedSource], start
             if (
                 day is None
                 or day >= start
-                or name in (*written.never, AMENDMENT)
+                or name in (*written.never, *LEVER_EVENTS.values())
                 or (file := file_of(written, path)) not in files
             ):
                 continue

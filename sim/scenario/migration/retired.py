@@ -11,7 +11,7 @@ RETIRED_PARAMETERS = (
     "half_force_fighting", "appeal_price", "deterrence_charter_cases", "deterrence_plain_reading", "fidelity_half_life",
     "army_beaten", "attack_skill", "will_halted", "contribute_solidarity", "contribute_dependence", "contribute_overstretch",
     "contribute_distance", "contribute_opinion", "contribute_grievance", "sought_noise", "sought_step", "boycott_days",
-    "press_days", "own_stability_need",
+    "press_days", "own_stability_need", "amend_doubt", "interest_veto",
 )  # fmt: skip
 RETIRED_RANGES = {"freeze_rate": (0.1, 2.0)}
 """Values, from the first up to the second, that were valid before the parameter's formula changed its scale."""

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from sim.rules.vocab import kinds, law
-from sim.scenario.models.charters import MATTERS, MEASURES, Charter, Vote, allowed, bits_of, up_to
+from sim.scenario.models.charters import HOME, MATTERS, MEASURES, Charter, Vote, allowed, bits_of, up_to
 from sim.scenario.models.protocols import NameIndex
 
 NOBODY = -1
@@ -58,6 +58,10 @@ KEYS: dict[str, Key] = {
     "secretary_years": Key("organs.secretary.months", lambda charter: organ_months("secretary")(charter) / MONTHS_IN_YEAR),
     "session_month": Key("session_month", lambda charter: charter.session_month),
     "leader_pays": Key("leader_pays", lambda charter: charter.leader_pays),
+    "force_men": Key("force.men", lambda charter: law.AS_LISTED if charter.force.men is None else charter.force.men),
+    "force_readiness": Key(
+        "force.readiness", lambda charter: law.AS_LISTED if charter.force.readiness is None else charter.force.readiness
+    ),
 }
 """The scalar clauses, by field name in the `charters` table."""
 
@@ -78,6 +82,9 @@ def clauses_of(charter: Charter, names: NameIndex, whole: Charter | None = None)
     found = {name: float(key.value(charter)) for name, key in KEYS.items() if not changes or is_written(charter, key.path)}
     if not changes or is_written(charter, "arbiter"):
         found["arbiter"] = names.organisation(charter.arbiter)
+    if not changes or is_written(charter, "force.station"):
+        station = charter.force.station
+        found["force_station"] = law.AT_HOMES if station is None else law.AT_OWNERS if station == HOME else names.state(station)
     for friend in ("observer", "partner"):
         if not changes or friend in charter.friends:
             found[f"{friend}s_may"] = bits_of(up_to(charter.friends.get(friend), whole.ladder))

@@ -27,6 +27,9 @@ FIRST_AGAINST = MEASURES.index("envoys_recalled")
 NAMED_RULES = ("consensus", "silence", "unanimity", "majority", "leader")
 """Named decision rules. A rule can also be a fraction such as 2/3."""
 ALL_MEMBERS, MOST_ORGANS = "members", 8
+MOST_MEN = 1_000_000
+HOME = "home"
+"""The station of a force whose units stand in their owners' countries."""
 
 
 def _known(sort: str, words: tuple[str, ...]) -> Callable[[Any], Any]:
@@ -174,6 +177,27 @@ class Ratification(Strict):
     needed: Annotated[int, Field(ge=0, le=60)] = Field(0, description="ratifications before the treaty enters into force")
 
 
+class RapidForce(Strict):
+    """The rapid reaction force as a whole. Each key overrules what its units list; without a key, they keep their own."""
+
+    men: Annotated[float, Field(ge=0, le=MOST_MEN)] | None = Field(
+        None, description="its strength, which the members share as their units do; 0 abolishes it, and more founds it"
+    )
+    readiness: Share | None = Field(None, description="the share of it that can leave at once")
+    station: Identifier | None = Field(None, description="the member in which it stands, or `home` for each unit's own country")
+
+
+def as_rapid_force(written: Any) -> Any:
+    """Expand `none` or a number of men to `{men: ...}`."""
+    if written is False or (isinstance(written, str) and written.strip().lower() in ("none", "no", "off")):
+        return {"men": 0}
+    return written if isinstance(written, dict | RapidForce) else {"men": written}
+
+
+WrittenForce = Annotated[RapidForce, BeforeValidator(as_rapid_force, json_schema_input_type=RapidForce | float | Literal["none"])]
+Covers = str | list[str]
+
+
 def _as_power(written: Any) -> Any:
     """Expand a rung or a list of measures to `{may: ...}`."""
     if isinstance(written, dict | Power):
@@ -245,7 +269,8 @@ class Charter(Strict):
     days: Annotated[float, Field(ge=0, le=60)] = Field(3.0, description="time from a request to the vote on it")
     mandate_days: Annotated[float, Field(ge=0, le=7300)] = Field(180.0, description="length of a deployment's mandate")
     session_month: Annotated[int, Field(ge=1, le=12)] = Field(12, description="month of the yearly session")
-    leader_pays: Share = Field(0.5, description="share of a deployment's cost that the leading power bears")
+    leader_pays: Share = Field(0.5, description="share of the cost of units and deployments that the leading power bears")
+    force: WrittenForce = Field(default_factory=RapidForce, description="the rapid reaction force: `none`, its men, or its keys")
 
     @model_validator(mode="after")
     def _whole(self) -> "Charter":

@@ -233,6 +233,7 @@ def _noun(model: type[BaseModel]) -> str:
         return f"the effect `{model.key}`"
     word = re.sub("(Entry|Effect)$", "", model.__name__).lower()
     word = {"aim": "goal", "objective": "goal", "seatstart": "seat", "follows": "follow-up", "words": "wording"}.get(word, word)
+    word = "force" if word == "rapidforce" else word
     if model is Coded:
         return "a number with its range and source"
     return f"an {word}" if word[0] in "aeio" else f"a {word}"

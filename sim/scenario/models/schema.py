@@ -14,7 +14,7 @@ from sim.scenario.models.bookmarks import BookmarkEntry
 from sim.scenario.models.calendars import CalendarEntry
 from sim.scenario.models.card_logic.card_events import TRIGGER_NOTE
 from sim.scenario.models.cards import CardEntry
-from sim.scenario.models.charters import Charter
+from sim.scenario.models.charters import Charter, Covers, WrittenForce
 from sim.scenario.models.clauses import ClauseEntry, OfficeRiskEntry
 from sim.scenario.models.common import (
     Called,
@@ -375,6 +375,14 @@ class Scenario(Strict):
         None,
         description="how the focus decides on troops, aid and statements from `start` on: `consensus`, `ballot` (a simple "
         "majority), `unanimity` or a fraction such as `2/3`",
+    )
+    covers: Covers | None = Field(
+        None,
+        description="the cases in which the focus may send troops from `start` on: any of `attack`, `border`, `quarrel`, "
+        "`revolt` and `terror`, or `all`. An attack is always among them",
+    )
+    force: WrittenForce | None = Field(
+        None, description="the rapid reaction force of the focus from `start` on: `none`, its men, or its keys"
     )
     focus: Identifier = Field(description="the organisation in focus")
     history: Literal["scripted", "living"] = Field(

@@ -34,6 +34,7 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
     (("organisations", ANY, "members", KEY), STATES),
     (("organisations", ANY, "charter", "arbiter"), ORGANISATIONS),
     (("organisations", ANY, "charter", "votes", ANY, "veto", ANY), STATES),
+    (("organisations", ANY, "charter", "force", "station"), STATES),
     (("organisations", ANY, "charter", "open_to", ANY), STATES),
     (("organisations", ANY, "charter", "organs", ANY, "held_by"), STATES),
     (("units", ANY, "organisation"), ORGANISATIONS),
@@ -82,6 +83,8 @@ REFERENCES: tuple[tuple[tuple[str, ...], tuple[str, ...]], ...] = (
 )
 """The path pattern of each reference, with the sections in which its target must be a key."""
 
+AT_HOME = ("station", "home")
+"""The key and the word by which a rapid reaction force has no common station."""
 OPTIONAL = ("measures", "flags", "variables", "stocks")
 """Sections that may be absent, in which case they count as empty."""
 SINGULAR = {
@@ -101,7 +104,7 @@ def reference_errors(written: MergedSource) -> list[Diagnostic]:
             continue
         known = {name for section in sections for name in _section(written, section)}
         for path, name in _named(ways, pattern):
-            if isinstance(name, str) and name not in known and IDENTIFIER.fullmatch(name):
+            if isinstance(name, str) and name not in known and IDENTIFIER.fullmatch(name) and (path[-1], name) != AT_HOME:
                 faults.append(_unknown(written, path, name, sections, pattern[-1] == KEY))
     if _is_sound(written, "states"):
         faults += pair_errors(written)

@@ -44,7 +44,7 @@ INVASION = """format: 7
 extends: real-timeline
 start: 2023-03-01
 events:
-  invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}
+  invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}
 """
 FINDINGS = {
     "troops": "The CSTO sends troops to Tajikistan",

@@ -94,7 +94,7 @@ class Tables:
 
     def __init__(self, path, start, seed):
         self.start, self.seed = start, seed
-        focus = start.scenario.focus
+        focus, self.run = start.scenario.focus, table(path, "runs").row(by_predicate=pl.col("seed") == seed, named=True)
         self.series, self.decisions, self.forces = (
             table(path, name).filter(pl.col("seed") == seed).to_dicts() for name in ("series", "decisions", "deployments")
         )
@@ -125,6 +125,20 @@ class Tables:
     def of_all_members(self, field):
         states = set().union(*map(self.members, self.series))
         return float(np.mean([self.series[-1][f"{field}_{state}"] for state in states]))
+
+    def exits(self):
+        rows, _ = Run(self.start, self.seed).finish()
+        inside, count = self.start.space.world.seats["status"][self.start.names.organisation(self.start.scenario.focus)], 0
+        members = set(np.flatnonzero(np.isin(inside, kinds.IN)))
+        for row in rows[rows["organisation"] == self.start.names.organisation(self.start.scenario.focus)]:
+            if row["kind"] in (kinds.E_JOINED, kinds.E_RATIFIED):
+                members.add(row["who"])
+            elif (
+                row["kind"] in (kinds.E_LEFT, kinds.E_NOT_RENEWED, kinds.E_SUSPENDED, kinds.E_EXPELLED) and row["who"] in members
+            ):
+                members.remove(row["who"])
+                count += 1
+        return count
 
     def troops_at_most(self):
         """Troops count from their arrival until the last soldier of their force is home."""
@@ -186,6 +200,13 @@ ANEW = {
     "rapid_force_served": lambda t: sum(
         bool(row["arrived"] and (row["instrument"] == "rapid_reaction_force" or row["rapid_force_troops"])) for row in t.forces
     ),
+    "fights_lost": lambda t: sum(bool(row["lost"] and row["appealed"]) for row in t.crises),
+    "rapid_force_fought": lambda t: sum(bool(row["rapid_force_arrived"] and row["outcome"]) for row in t.crises),
+    "rapid_force_relief": lambda t: sum(bool(row["rapid_force_arrived"] and not row["outcome"]) for row in t.crises),
+    "would_refuse": lambda t: sum(chance or 0.0 for name, chance in t.run.items() if name.startswith("refusal_")),
+    "members_lost": lambda t: t.exits(),
+    "unit_cost": lambda t: sum(row["unit_cost"] for row in t.series),
+    "money_spent": lambda t: sum(row["unit_cost"] + row["deployment_cost"] for row in t.series),
 }
 """Each statistic worked out another way, by the definition that is printed beside it."""
 

@@ -73,20 +73,29 @@ def keys(search):
     return [(one.key, side) for one, side in search.alone]
 
 
-def test_a_defeat_is_traced_to_a_reduced_force_and_goes_away_when_no_motion_is_reduced():
-    def ballot(text):
+def test_a_defeat_is_traced_to_a_reduced_force_and_its_holdout():
+    def ballot(burden):
+        text = INVASION.replace("20000", "30000") + f"parameters: {{amend_burden: {burden}}}\n"
         return TheChange([MilestoneReader(build(load_text(text + rule))) for rule in ("", "voting: ballot\n")])
 
-    change, control = ballot(INVASION), ballot(INVASION + "parameters: {amend_burden: 1.0}\n")
-    defeat, step = ("defeat", "event", "invasion"), "CSTO grants 100 % of the force and its mandate instead of 70 %"
+    def is_traced(side):
+        return any(text.startswith(step) and "no longer blocks" in text for text in about_milestone(defeat, side)(search) or ())
+
+    change, control = ballot(0.4), ballot(1.0)
+    defeat, step = ("defeat", "event", "invasion"), "CSTO grants 100 % of the force and its mandate instead of 40 %"
     traced = []
-    for seed in range(1, 200):
+    for seed in range(1, 60):
         search = search_pair(change, seed)
-        assert step not in (about_milestone(defeat, 1)(search) or ())
-        if step in (about_milestone(defeat, 0)(search) or ()):
-            traced.append(seed)
+        assert not is_traced(1)
+        traced += [seed] * is_traced(0)
     assert len(traced) >= 4
-    assert sum((defeat, 0) in keys(search_pair(control, seed)) for seed in traced) <= len(traced) / 4
+    assert not any(one.ruling["holdout"] for seed in traced for one in search_pair(control, seed).runs[0].rulings)
+
+
+def test_a_defeat_is_traced_to_an_abolished_force():
+    change = TheChange([MilestoneReader(build(load_text(INVASION + force))) for force in ("", "force: none\n")])
+    paths = (about_milestone(("defeat", "event", "invasion"), 1)(search_pair(change, seed)) or () for seed in range(1, 40))
+    assert any("Fewer men of the rapid reaction force come" in path for path in paths)
 
 
 def test_a_late_war_is_moved_and_its_path_says_why_it_waited_and_why_it_came():

@@ -98,7 +98,7 @@ OBJECTIVES = """    playable: true
 def test_the_objectives_of_the_scenario_count_with_their_weights():
     text = SIX.read_text(encoding="utf-8").replace("    opinion: 0.55\n    playable: true\n", "    opinion: 0.55\n" + OBJECTIVES)
     start = build(load_text(text))
-    one = Game(GameStart(Setup("six", 2, {"CEL": "person"}), start))
+    one = Game(GameStart(Setup("six", 3, {"CEL": "person"}), start))
     one.pass_time(END, answers=False)
     names = [objective.name for objective in objectives_of(one.scenario, "CEL")]
     assert names == ["calm", "inside", "free_hand"] and not objectives_of(one.scenario, "CEL")[0].is_general

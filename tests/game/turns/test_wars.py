@@ -57,7 +57,7 @@ def test_other_starts_keep_their_questions():
 
 
 def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friends_for_troops():
-    table = at_the_appeal(FRIENDS)
+    table = at_the_appeal(FRIENDS, "events.war.crisis.delimited=false", "events.war.crisis.clarity=0.6")
     calendar, troops = SeatView(table.game, "CEL").calendar, table.question.move("appeal:collective_defence")
     assert troops.facts["chance"] == round(calendar.chance_at_crisis(), 3)
     alone, helped = SeatView(table.game, "CEL").wars.rehearse("appeal", calendar.crisis()).result()[troops.id].stakes

@@ -84,7 +84,7 @@ def ids(world: str) -> frozenset[str]:
 
 
 def test_every_decision_that_a_government_owes_has_a_title_and_answers_in_words():
-    assert {kinds.DECISION_KINDS[kind] for kind in (*ANSWERS, kinds.CHANGE_MEMBERSHIP)} == ASKS.keys()
+    assert {kinds.DECISION_KINDS[kind] for kind in (*ANSWERS, kinds.CHANGE_MEMBERSHIP)} | {"ratify"} == ASKS.keys()
     assert {kind for kind, name in ASKED.items() if name} == ASKS.keys() - {"vote", "choose"}
 
 
@@ -127,7 +127,9 @@ def test_no_dialog_shows_a_placeholder_or_an_id(world):
     playable = [name for name, state in scenario.states.items() if state.playable and state.appears is None]
     read = Read(world, next((name for name in playable if name in focus.members), playable[0]))
     game, view = read.game, read.view
-    seen = {"decision": [words for kind in ASKS if kind not in ("choose", *DECISIONS) for words in decisions(read, kind)]}
+    seen = {
+        "decision": [words for kind in ASKS if kind not in ("choose", "ratify", *DECISIONS) for words in decisions(read, kind)]
+    }
     actions = view.seen.council.actions()
     seen["sure"] = [word for action in actions for word in read.words("sure", action)]
     seen["amend"] = []

@@ -253,8 +253,9 @@ def test_members_defend_their_veto_unless_it_is_their_goal_to_end_it():
     interests[:] = (deals.NOTHING, 0, 0.0, 0.0)
     interests[0] = (deals.CLAUSE, clause, kinds.SIMPLE_MAJORITY, 2.0)
     assert council.order("ARM", "amend", "table_amendment", clause, kinds.SIMPLE_MAJORITY) is None
-    interest = {state: vote_of(council, state).term_interest for state in ("RUS", "KAZ", "KGZ")}
-    assert interest["RUS"] > 0.0 > interest["KAZ"] == pytest.approx(interest["KGZ"] - 2.0)
+    votes = {state: vote_of(council, state).copy() for state in ("RUS", "KAZ", "KGZ")}
+    assert votes["KAZ"].term_treaty < min(0.0, votes["RUS"].term_treaty) and votes["KAZ"].is_obliged
+    assert votes["KAZ"].term_interest == pytest.approx(votes["KGZ"].term_interest - 2.0)
 
 
 def pull_of_payment(money, is_crisis):

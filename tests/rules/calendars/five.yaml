@@ -42,8 +42,7 @@ events:
       by: FEN
       intensity: 0.65
       external: 1.0
-      clarity: 0.6
-      delimited: false
+      clarity: 0.1026
       men: 11000
       troops: modern
       holders: 6000

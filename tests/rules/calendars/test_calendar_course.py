@@ -34,7 +34,8 @@ def test_a_defeat_costs_office(alone):
 
 
 def test_a_rejected_ruling_costs_office_once():
-    play = Play(ENEMIES, "organisations.PACT.charter.in_case_of={attack: defence, border: statement, otherwise: statement}")
+    law = "organisations.PACT.charter.in_case_of={attack: defence, border: statement, otherwise: statement}"
+    play = Play(ENEMIES, law, "events.war.crisis.delimited=false")
     security, office, _ = play.finish().view.outcomes()
     assert office == pytest.approx(70 - 0.4 * (70 - security) - 4)
 

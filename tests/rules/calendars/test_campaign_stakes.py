@@ -56,7 +56,7 @@ def test_a_president_without_his_generals_is_less_safe_even_with_allied_troops()
     for office in (85, 66, 40):
         masked.space.world.outcomes["office"][game.names.state("KAZ")] = office
         security[office] = rehearse(masked, True).security
-    assert security[85] == security[66] > security[40] + 10
+    assert security[85] == security[66] > security[40] + 5  # even his officers wait for allies that are due
 
 
 def test_a_bill_that_the_rival_has_raised_shows_the_generals_that_it_would_lose():

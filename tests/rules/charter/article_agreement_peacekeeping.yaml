@@ -83,14 +83,14 @@
   given: {law: {in_case_of: {revolt: peacekeepers, terror: force}}, crisis: {kind: unrest, target: KAZ, host_consents: false}}
   expect: {admissible: {peacekeepers: true}}
 - id: PK.4-contribution-is-voluntary
-  name: a member may refuse to contribute
+  name: a member may refuse to contribute, and the leading power makes up for it
   given:
     law: {in_case_of: {revolt: peacekeepers, terror: force}}
     answers: {contributes: {KGZ: false}}
     crisis: {kind: unrest, target: KAZ, intensity: 0.8}
     appeal: peacekeepers
     live: 5
-  expect: {told: {contribution refused: 1}, deployment: {stage: moving, troops: 2290.9, planned: 2400.0}}
+  expect: {told: {contribution refused: 1}, deployment: {stage: moving, troops: 2400.0, planned: 2400.0}}
 - id: PK.4-nobody-contributes
   name: a decision to which nobody sends troops was words
   given:

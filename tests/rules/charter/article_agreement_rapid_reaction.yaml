@@ -151,3 +151,15 @@
     appeal: rapid_reaction_force
     live: 5
   expect: {states: {KAZ: {treasury: 492.5}, BLR: {treasury: 497.5}, RUS: {treasury: 500.0}}}
+- id: RR.2-force-of-the-charter
+  name: where the charter fixes the force, a member that signed nothing is asked too
+  given:
+    law: {force_men: 9000, force_readiness: 0.9, force_station: -1}
+    crisis: {kind: terror, target: KGZ}
+    appeal: rapid_reaction_force
+    live: 3
+  expect: {granted: rapid_reaction_force, deployment: {task: counter_terror}}
+- id: RR.2-force-abolished
+  name: a charter that gives the force no men has none to send
+  given: {law: {force_men: 0}, crisis: {kind: terror, target: KGZ}, appeal: rapid_reaction_force, seats: {RUS: {signed_force: 1}}, live: 3}
+  expect: {told: {force mobilised: 0}}

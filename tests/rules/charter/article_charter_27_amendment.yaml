@@ -70,3 +70,36 @@
   name: while amendments need consensus it cannot
   given: {answers: {votes: {ARM: "no"}}, motion: {matter: amendment, subject: council.amendment.rule, value: 2}, live: 0}
   expect: {council: {amendment: {rule: consensus}}, ruling: {verdict: objection, article: Charter 27}}
+- id: 27.4-who-refuses-leaves
+  name: an amendment that adds obligations must be ratified, and a member that refuses leaves
+  given:
+    answers: {renews: {KAZ: false}}
+    motion: {matter: amendment, subject: exit_months, value: 60, obliges: [KAZ]}
+    live: 1
+  expect:
+    law: {exit_months: 60.0}
+    seats: {KAZ: {status: left}, KGZ: {status: member}}
+    told: {ratification opened: 1, ratification refused: 1, renewed: 0}
+- id: 27.4-harmless
+  name: an amendment that adds none is not put to the members again
+  given: {answers: {renews: {KAZ: false}}, motion: {matter: amendment, subject: session_month, value: 3}, live: 1}
+  expect: {seats: {KAZ: {status: member}}, told: {charter amended: 1, ratification opened: 0}}
+- id: 27.5-abstention-defeats-it
+  name: an abstention defeats an amendment that adds obligations
+  given:
+    answers: {votes: {KAZ: abstain}}
+    motion: {matter: amendment, subject: exit_months, value: 60, obliges: [ARM]}
+    live: 0
+  expect: {told: {charter amended: 0}}
+- id: 27.5-and-no-other
+  name: but not one that adds none
+  given: {answers: {votes: {KAZ: abstain}}, motion: {matter: amendment, subject: session_month, value: 3}, live: 0}
+  expect: {told: {charter amended: 1}}
+- id: 27.5-abstentions-in-a-ballot
+  name: in a ballot, it needs a majority of those that abstain too
+  given:
+    council: {amendment: {rule: simple_majority, majority: 0.5}}
+    answers: {votes: {RUS: "yes", BLR: "yes", others: abstain}}
+    motion: {matter: amendment, subject: exit_months, value: 60, obliges: [ARM]}
+    live: 0
+  expect: {told: {charter amended: 0}}

@@ -266,6 +266,8 @@ def set_motion(court: Court, fields: Mapping[str, Any]) -> None:
         int(small.world.now["day"][0]), 7, 0,
     )  # fmt: skip
     small.world.proposals[slot].burden = float(fields.get("burden", 1.0))
+    for state in fields.get("obliges", ()):
+        small.world.votes["is_obliged"][slot, small.state(state)] = 1
 
 
 def set_deployment(court: Court, fields: Mapping[str, Any]) -> None:

@@ -135,6 +135,7 @@ def _alliance(world: World) -> None:
         world.rungs["rung"][:, measure] = place
     group["force_created"] = group["peacekeepers_created"] = 1
     charter["evidence"] = 0.5
+    charter[["force_men", "force_readiness", "force_station"]] = (-1.0, -1.0, -2)
     charter["leader_pays"] = 0.5
     charter["mandate_days"] = 60.0
     world.disputes["until"] = 0

@@ -18,7 +18,7 @@ def days(small, state=FRIEND, troops=700.0):
     force = small.world.deployments[0]
     force.host, force.organisation, force.instrument = VICTIM, 0, kinds.RAPID_REACTION_FORCE
     small.world.contingents["unit"] = small.world.contingents["lifter"] = -1
-    return call(journeys.travel_days, small.world, small.setting, 0, state, troops)
+    return call(journeys.journey, small.world, small.setting, 0, state, troops)[1]
 
 
 def test_distance_size_and_unreadiness_delay():
@@ -51,7 +51,7 @@ def test_a_unit_sets_out_from_where_it_stands():
     before = days(small, FAR, 2_000.0)
     unit = small.world.units[0]
     unit.owner, unit.organisation, unit.force = FAR, 0, kinds.RAPID_REACTION_FORCE
-    unit.since, unit.until, unit.home = 0, NEVER, -1
+    unit.since, unit.until, unit.home, unit.personnel, unit.readiness = 0, NEVER, -1, 2_000.0, 0.0
     assert days(small, FAR, 2_000.0) == before
     unit.home = VICTIM
     assert days(small, FAR, 2_000.0) < before
@@ -78,6 +78,7 @@ def live(small, count):
 def test_a_force_sets_out_arrives_leaves_and_is_gone():
     small = with_force(with_crisis(kinds.DISASTER, aggressor=-1), kinds.DISASTER_RELIEF, senders=(LEADER, FAR), in_place=False)
     world = small.world
+    world.states["readiness"] = 1.0
     call(logistics.move, world, small.setting)
     arrivals = world.contingents["arrives"][0]
     assert MONDAY < arrivals[LEADER] < arrivals[FAR] < NEVER

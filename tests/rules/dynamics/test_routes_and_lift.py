@@ -49,17 +49,17 @@ def test_the_enemy_never_grants_transit_and_a_member_always_does(small):
     assert call(routes.grants_transit, small.world, small.setting, 0, FAR, LEADER)
 
 
-def test_the_leading_powers_lift_speeds_a_contingent_delays_its_own_and_makes_a_yes_likelier(small):
+def test_the_leading_powers_lift_speeds_a_contingent_never_delays_its_own_and_makes_a_yes_likelier(small):
     world, setting = small.world, small.setting
     log_vote(small, 0, FAR)
-    world.contingents["asked"][0, FAR] = 300.0  # a larger one would cost the leading power more than a day
-    own, chance = call(journeys.travel_days, world, setting, 0, LEADER, 500.0), call(willingness, world, setting, 0, FAR)
+    world.contingents["asked"][0, FAR] = 300.0
+    own, chance = call(journeys.journey, world, setting, 0, LEADER, 500.0), call(willingness, world, setting, 0, FAR)
     days = journey(small)[1]
     world.states["treasury"][LEADER], world.pairs["affinity"][LEADER, FAR] = 100.0, 0.3
     call(arrangements.arrange, world, setting, 0)
     assert world.contingents["lifter"][0, FAR] == LEADER
     assert journey(small)[0] == contingents.AIR and journey(small)[1] < days
-    assert call(journeys.travel_days, world, setting, 0, LEADER, 500.0) > own
+    assert call(journeys.journey, world, setting, 0, LEADER, 500.0) == own
     assert call(willingness, world, setting, 0, FAR) > chance
 
 

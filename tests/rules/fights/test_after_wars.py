@@ -165,7 +165,7 @@ def invasion(day, by, target, men):
 
 def test_a_patron_stays_on_a_frozen_line_for_its_mandate_and_keeps_troops_ready():
     start, frozen = variant(invasion("2012-05-01", "TUR", "ARM", 100_000)), 0
-    for seed in range(15):
+    for seed in range(30):
         until(run := Run(start, seed), "2012-09-01")
         world = run.space.world
         if world.events["outcome"][start.names.event("x0")] == words.FROZEN_LINE:

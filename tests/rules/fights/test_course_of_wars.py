@@ -14,9 +14,9 @@ from sim.rules.living_history.attack import means_for
 from sim.rules.living_history.new_governments import succeed
 from sim.rules.vocab import history, kinds, law
 from sim.rules.vocab.theatre import CHALLENGER, HELD_OUT, HOLDER
-from sim.rules.world.crises.cases import power_in
 from sim.rules.world.memberships import set_status
 from sim.rules.world.military.belligerents import at_war_with, fighters_sent
+from sim.rules.world.queries import power_in
 from sim.scenario.build import build
 from sim.scenario.load import load_text
 

@@ -113,6 +113,8 @@ def test_a_willing_patron_stays_where_it_stands():
         before, contingent = world.formations[theatre].copy(), world.contingents[force, patron].copy()
         abroad, is_its = world.states["troops_abroad"][patron], before["deployment"] == world.deployments["serial"][force]
         events = live(run, 6, answers(run))
+        if len(rows(events, kinds.E_LIFT_SHORT)):  # more have sailed in the meantime
+            continue
         if not len(rows(events, kinds.E_TROOPS_STAY, subject=serial)) or theatre_of(run, serial) < 0:
             continue
         told = sum(rows(events, kind, subject=serial)["value"].sum() for kind in (kinds.E_TROOPS_STAY, kinds.E_TROOPS_SENT))

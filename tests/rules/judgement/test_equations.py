@@ -12,6 +12,7 @@ from sim.rules.compiler import call
 from sim.rules.engine.run import Run
 from sim.rules.judgement import appeal, attachment, contribution, membership, war_terms
 from sim.rules.judgement.character import is_under_review
+from sim.rules.judgement.treaty import judge_terms
 from sim.rules.vocab import history, kinds, law, theatre
 from sim.rules.world.alignment import decline, turn_from
 from sim.rules.world.queries import allied, is_member
@@ -85,12 +86,12 @@ def facts_of(fork, voter):
         "own_army": armies[voter],
         "can_block": True,  # the CSTO decides by consensus
         "word": 0,
-        "band": p["vote_abstain_band"] + p["vote_unbound"],
         "lobbied": vote["lobbied"],
         "interest": vote["term_interest"] / (1 + p["vote_resolve"] * (voter == leader)),
         "promises": vote["term_promises"],
         "loyalty": history.LOYALTY[world.governments["character"][voter]],
-        "is_renewal": False, "tired": 0.0,
+        "is_renewal": False,
+        "tired": 0.0,
         "hardness": history.HARDNESS[world.governments["character"][voter]],
         "is_for_troops": motion["instrument"] in kinds.TROOPS,
     }
@@ -189,6 +190,7 @@ def test_the_equations_of_the_manual_give_the_rates_of_freezing_and_leaving():
                 "interest": seat["attachment"],
                 "promises": 0,
             }
+            values["protection"], values["obligations"] = call(judge_terms, world, setting, group, state)
             exec(EQUATIONS["membership"], values)
             if call(is_under_review, world, setting, group, state, kinds.FREEZE):
                 values["freezing"] = values["seat_review_rate"] / (1 + math.exp(values["attachment"]))

@@ -148,14 +148,10 @@ def chance_of(small: Small, voter: int) -> float:
         (doubted, work, kinds.LOBBY, "parameters", "lobby_reserve", None, 25.0, 99.0, -1),
         (doubted, work, kinds.LOBBY, "parameters", "lobby_doubt_low", None, 0.1, 0.95, -1),
         (doubted, work, kinds.LOBBY, "parameters", "lobby_doubt_high", None, 0.1, 0.95, 1),
-        (doubted, work, kinds.AMEND, "parameters", "amend_doubt", None, 0.1, 0.95, 1),
-        (doubted, work, kinds.AMEND, "parameters", "lobby_doubt_high", None, 0.1, 0.95, 1),
     ],
 )  # fmt: skip
 def test_sign_of_a_factor_of_the_will(made, consider, kind, table, field, where, low, high, sign):
     small = made()
-    if kind == kinds.AMEND:
-        small.setting.parameters["amend_doubt"] = 0.95
     put(small, table, field, where, low)
     before = lives(small, kind, consider)
     put(small, table, field, where, high)
@@ -249,24 +245,23 @@ def test_the_most_doubtful_voter_is_lobbied_and_never_the_sponsor():
     assert row["value"] == small.setting.parameters["lobby_cost"][0]
 
 
-def test_a_voter_that_is_lost_is_not_lobbied_and_the_motion_is_cut_instead():
+def test_a_voter_that_is_lost_is_not_lobbied():
     small = doubted(0.2)
     assert chance_of(small, FAR) < small.setting.parameters["lobby_doubt_low"][0]
     assert lives(small, kinds.LOBBY, work) == set()
-    assert lives(small, kinds.AMEND, work) == set(LIVES)
 
 
 def test_a_motion_is_cut_once():
     small = doubted(0.2)
     small.setting.parameters["withdraw_doubt"] = 0.0
-    assert lives(small, kinds.AMEND, work) == set(LIVES)
+    assert set() < lives(small, kinds.AMEND, work) < set(LIVES), "only where the cut wins a vote"
     small.world.proposals["burden"][0] = 0.7
     assert lives(small, kinds.AMEND, work) == set()
 
 
 def test_who_is_sure_of_all_does_nothing():
     small = doubted()
-    small.setting.parameters["lobby_doubt_high"] = 0.0
+    small.setting.parameters["vote_habit"] = 30.0
     assert lives(small, kinds.LOBBY, work) == lives(small, kinds.AMEND, work) == set()
 
 

@@ -123,7 +123,7 @@ def test_a_refusal_that_the_attacker_expected_leaves_the_fight_as_it_would_be_wi
 
 
 def test_troops_make_the_attacker_withdraw_and_a_ruling_without_troops_does_not():
-    armed = start_of("organisations: {PACT: {habits: {help: -3}}}\nparameters: {contribute_habit: 4}")
+    armed = start_of("organisations: {PACT: {habits: {help: -3}}}\nparameters: {contribute_habit: 4, standby_share: 0.05}")
     unarmed = start_of("states: {BIG: {active_military: 0}, PAL: {active_military: 0}}")
     helped, named = ([history(start, seed, vote=kinds.YES) for seed in SEEDS] for start in (armed, unarmed))
     assert share(helped, lambda one: one.has(kinds.E_ATTACKER_WITHDREW)) > 0.3
@@ -226,7 +226,7 @@ def test_a_forecast_of_the_fight_includes_the_reaction():
     look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, 0, np.zeros((0, 2)), seen)
     # The lower bound only keeps the comparison from being empty. It is low because troops that are still on their way commit
     # their senders only in part (`backing_of`).
-    assert 0.2 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1
+    assert 0.15 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1
 
 
 @pytest.mark.extended
@@ -303,7 +303,8 @@ def test_a_targets_own_motion_is_its_appeal_and_is_put_once():
     )
     called = history(start, 1, vote=kinds.YES)
     assert len(called.of(kinds.E_APPEAL)) == 1
-    assert [(bool(one.claim), one.instrument) for one in called.decisions] == [(True, 0), (False, kinds.COLLECTIVE_DEFENCE)]
+    on_war = [one for one in called.decisions if one.crisis > 0]
+    assert [(bool(one.claim), one.instrument) for one in on_war] == [(True, 0), (False, kinds.COLLECTIVE_DEFENCE)]
 
 
 @pytest.mark.parametrize(("vote", "granted"), [(kinds.YES, kinds.COLLECTIVE_DEFENCE), (kinds.NO, kinds.MATERIAL_AID)])

@@ -536,7 +536,11 @@ def test_two_sides_are_two_states(small, table, field):
 
 def test_every_index_that_can_be_edited_says_what_it_refers_to():
     indices = {
-        (table.name, field.name) for table in WORLD if table.name in EDITABLE for field in table.fields if field.span == "-1.."
+        (table.name, field.name)
+        for table in WORLD
+        if table.name in EDITABLE
+        for field in table.fields
+        if field.span in ("-1..", "-2..")
     }
     assert indices == set(REFERS)
 

@@ -49,7 +49,7 @@ BAD = {
     "sign_force": ("{organisation: PACT, state: BOR, case_by_case: yes}", "must be true or false"),
     "renewal": ("{}", 'lacks the key "organisation"'),
     "amend": ("{organisation: PACT, set: {}}", "it changes nothing"),
-    "propose_amendment": ("{organisation: PACT, by: BOR, set: {peace: false, days: 5}}", "may change one clause"),
+    "propose_amendment": ("{organisation: PACT, by: BOR, set: {days: 500}}", "days"),
     "propose_clause": ("{clause: dues, level: double, by: BOR}", 'did you mean "doubled"?'),
     "create": ("{organisation: LEGUE}", 'did you mean "LEAGUE"?'),
     "in_force": ("{organisation: PACT, on: 2001-01-01}", "on"),

@@ -131,7 +131,7 @@ def event(small):
 
 HANDED_OUT = {
     "crises": (crisis, ("positions",)),
-    "proposals": (proposal, ("votes",)),
+    "proposals": (proposal, ("votes", "riders")),
     "deployments": (deployment, ("contingents",)),
     "decisions": (decision, ()),
     "rulings": (ruling, ("ruling_votes",)),

@@ -6,9 +6,12 @@ import numpy as np
 
 from sim.experiments.batch.council.crisis_answers import (
     crisis_keys,
+    crisis_of_forces,
     crisis_runs,
     decision_keys,
+    has_rapid_units,
     is_grant,
+    is_lost,
     run_of,
     was_adopted,
     was_voted_on,
@@ -105,11 +108,24 @@ def arrivals_of(measure: int) -> Count:
     return of
 
 
-def rapid_force_arrivals(chunk: RunResults) -> np.ndarray:
-    """Count the forces that reached their host with units of the rapid reaction force, under whichever measure."""
-    forces = chunk.deployments
-    has_units = (forces["instrument"] == kinds.RAPID_REACTION_FORCE) | (forces["rapid_force"] > 0.0)
-    return (chunk.kept & (forces["organisation"] == chunk.focus) & has_units & (forces["arrived"] > 0)).sum(axis=1)
+def rapid_force_arrivals(is_fight: bool | None = None) -> Count:
+    """Return a function that counts the arrivals of the rapid reaction force: in fights, in other crises, or (None) in all."""
+
+    def of(chunk: RunResults) -> np.ndarray:
+        forces = chunk.deployments[chunk.kept]
+        chosen = (forces["organisation"] == chunk.focus) & has_rapid_units(forces) & (forces["arrived"] > 0)
+        if is_fight is not None:
+            chosen &= np.append(chunk.crises["outcome"] >= 0, False)[crisis_of_forces(chunk)] == is_fight
+        return np.bincount(np.nonzero(chunk.kept)[0][chosen], minlength=len(chunk.runs))
+
+    return of
+
+
+def fights_lost(chunk: RunResults) -> np.ndarray:
+    """Count the fights that were lost by a state which had appealed to the organisation in focus."""
+    return np.bincount(
+        crisis_runs(chunk)[is_lost(chunk.crises) & (chunk.requests[:, chunk.focus] > 0)], minlength=len(chunk.runs)
+    )
 
 
 def own_help_arrivals(chunk: RunResults) -> np.ndarray:

@@ -6,7 +6,7 @@ import numpy as np
 
 from sim.experiments.batch.worker import RunResults
 from sim.rules.charter.appeals import BY_STRENGTH
-from sim.rules.vocab import kinds, law
+from sim.rules.vocab import kinds, law, theatre
 
 STRENGTH = np.argsort(BY_STRENGTH)
 """The position of each measure in `BY_STRENGTH`."""
@@ -25,6 +25,9 @@ class Answers(NamedTuple):
     best_response: np.ndarray
     troops_arrived: np.ndarray
     own_help_arrived: np.ndarray
+    rapid_force_arrived: np.ndarray
+    days_to_half: np.ndarray
+    """From the crisis's first day until half of a council's force was in place, for the earliest force; NaN without one."""
 
 
 def was_adopted(rulings: np.ndarray) -> np.ndarray:
@@ -95,6 +98,21 @@ def decision_of_forces(chunk: RunResults) -> np.ndarray:
     return np.array([(decisions.get(key) or [-1]).pop(0) for key in keys], np.int64)
 
 
+def crisis_of_forces(chunk: RunResults) -> np.ndarray:
+    """Return for each stored force the index of its crisis if a council has sent it, else -1."""
+    return np.append(crisis_of_decisions(chunk), -1)[decision_of_forces(chunk)]
+
+
+def has_rapid_units(forces: np.ndarray) -> np.ndarray:
+    """Return whether each force has units of the rapid reaction force, under whichever measure."""
+    return (forces["instrument"] == kinds.RAPID_REACTION_FORCE) | (forces["rapid_force"] > 0.0)
+
+
+def is_lost(crises: np.ndarray) -> np.ndarray:
+    """Return whether the target of each crisis lost land or its government."""
+    return np.isin(crises["outcome"], theatre.LOST_OUTCOMES)
+
+
 def answers(chunk: RunResults) -> Answers:
     """Return what became of each crisis."""
     rows, crisis, count = chunk.rulings, crisis_of_decisions(chunk), len(chunk.crises)
@@ -117,8 +135,10 @@ def answers(chunk: RunResults) -> Answers:
     ruling[crisis[ruled]] = law.REJECTED
     ruling[crisis[ruled[was_adopted(rows)[ruled]]]] = law.UPHELD
     is_there = chunk.deployments["arrived"][chunk.kept] > 0
-    sent = decision_of_forces(chunk)[is_there]
-    arrived = np.isin(np.arange(count), crisis[sent[sent >= 0]])
+    forces, served = chunk.deployments[chunk.kept], crisis_of_forces(chunk)
+    arrived, rapid = (np.isin(np.arange(count), served[is_there & chosen]) for chosen in (True, has_rapid_units(forces)))
+    days, is_half = np.full(count, np.nan), (served >= 0) & (forces["half_strength"] > 0)
+    np.fmin.at(days, served[is_half], forces["half_strength"][is_half] - chunk.crises["opened"][served[is_half]])
     helped = np.isin(np.arange(count), crisis_of_own_help(chunk)[is_there])
     sought = chunk.requests[np.arange(count), organisation]
-    return Answers(organisation, sought, ruling, strongest(own(grants)), strongest(grants), arrived, helped)
+    return Answers(organisation, sought, ruling, strongest(own(grants)), strongest(grants), arrived, helped, rapid, days)

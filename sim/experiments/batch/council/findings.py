@@ -108,7 +108,9 @@ def defence_text(summary: Data) -> str:
         result = f" and adopted {shares['adopted'].removesuffix(' of runs')}" if "adopted" in shares else ""
         sentences.append(sentence_case(f"{article_name(summary)} is invoked {shares['invoked']}{result}."))
     if "deployed" in shares:
-        sentences.append(f"The {rapid_force_words(summary)} is deployed {shares['deployed']}.")
+        served, fought = (summary["runs_with"].get(f"rapid_force_{what}") for what in ("served", "fought"))
+        to_fight = "" if fought in (None, served) else f", and to a fight {_in_runs(summary, fought).removesuffix(' of runs')}"
+        sentences.append(f"The {rapid_force_words(summary)} is deployed {shares['deployed']}{to_fight}.")
     return " ".join(sentences)
 
 

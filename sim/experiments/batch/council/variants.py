@@ -9,8 +9,8 @@ import polars as pl
 from sim.experiments.batch.parquet import column_names, scan_table
 from sim.narration.event_labels import describe_change
 from sim.scenario.load import LoadedScenario
+from sim.scenario.merging.levers import LEVER_EVENTS
 from sim.scenario.merging.state_mentions import mentions_in
-from sim.scenario.merging.voting import AMENDMENT
 from sim.scenario.models.schema import Scenario
 from sim.scenario.own_entries import written_paths
 from sim.scenario.reader.discovery import shipped_id
@@ -19,6 +19,7 @@ Data = dict[str, Any]
 MOST_STATES = 2
 SETTINGS = {"states": "the data of states", "pairs": "relations", "organisations": "the alliance", "parameters": "parameters"}
 """The sections that a variant may change without an event, in words."""
+LEVERS = {"covers": "what the treaty covers", "voting": "the voting rule", "force": "the rapid reaction force"}
 
 
 def describe_variant(loaded: LoadedScenario) -> Data:
@@ -31,11 +32,11 @@ def describe_variant(loaded: LoadedScenario) -> Data:
     if not written.variants or not (parents := own.get("extends")):
         return {}
     paths = written_paths(loaded, written.variants[0], ("events", *SETTINGS))
-    events = [name for name in scenario.events if ("events", name) in paths and name != AMENDMENT]
+    events = [name for name in scenario.events if ("events", name) in paths and name not in LEVER_EVENTS.values()]
     events.sort(key=lambda name: scenario.events[name].at or scenario.span.last)
     changes = [describe_change(scenario, name) for name in events if name not in written.never]
     changes += [f"without {path.partition('.')[2] or path}" for path in own.get("remove") or () if path.startswith("events.")]
-    changes += ["the voting rule"] * ("voting" in own)
+    changes += [words for lever, words in LEVERS.items() if lever in own]
     changes += [words for section, words in SETTINGS.items() if any(path[0] == section for path in paths)]
     effects = (written.value(("events", name, "do")) for name in events)
     named = [mention.word for node in effects for mention in mentions_in(node, ("events", "", "do"))]

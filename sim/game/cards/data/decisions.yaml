@@ -134,6 +134,26 @@ asked-consent-base:
   answers: *consent
   leave: *ministers
 
+asked-renew-amendment:
+  speaker: {office: secretary general, line: "The new pages ask more of you. Initial each one."}
+  title: "Ratify the amendment?"
+  text: "The council has deepened the treaty. Whoever does not ratify the new terms is out."
+  stake: "Your membership"
+  answers:
+    ratify:
+      title: "Accept the new terms"
+      button: "Ratify"
+      icon: pledge
+      works: {says: "You have ratified the amendment."}
+      order: {kind: renew, option: "yes"}
+    refuse:
+      title: "Refuse them, and leave"
+      button: "Refuse"
+      icon: home
+      works: {says: "You have refused the amendment."}
+      order: {kind: renew, option: "no"}
+  leave: *ministers
+
 asked-renew:
   speaker: {office: secretary general, line: "The last page, please. The others have not changed."}
   title: "Sign once more?"

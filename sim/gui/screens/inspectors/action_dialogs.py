@@ -184,6 +184,10 @@ def chosen_parts(ui: Ui, clause: AmendableClause, value: int, box: Box) -> tuple
     return chosen, 26.0 * ((len(bits) + 1) // 2)
 
 
+LARGE_FORCE = 60_000.0
+"""The men up to which a player can propose a rapid reaction force, however small it is today."""
+
+
 def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause, box: Box) -> bool:
     """Draw the editor for one clause. Return True if the amendment was proposed."""
     c = ui.colours
@@ -202,6 +206,8 @@ def clause_editor(ui: Ui, view: View, organisation: str, clause: AmendableClause
     else:
         high = min(clause.high, max(10.0, clause.value * 3)) if clause.unit != "share" else min(1.0, clause.high)
         step = 1.0 if clause.is_whole or high > 3 else 0.01
+        if clause.unit == "persons":
+            high, step = min(clause.high, max(LARGE_FORCE, 4.0 * clause.value)), 500.0
         value = slider(ui, "amend.slider", Box(box.x, y, box.w, 36), value, clause.low, high, step, clause_value(clause, value))
     if value != clause.value:
         proposed = translate("Proposed: {value}", value=clause_sentence(view, clause, value))

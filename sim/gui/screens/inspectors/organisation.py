@@ -9,13 +9,14 @@ from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, button, drop_down, explain, tabs
+from sim.gui.number_format import format_number
 from sim.gui.office_holders import secretary_text
 from sim.gui.screens.common.panel import Flow, body, empty_panel, head
 from sim.gui.screens.inspectors.force import day_text
 from sim.gui.screens.inspectors.quantity_rows import share_row
 from sim.gui.view_state import View
 from sim.narration.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
-from sim.rules.vocab import kinds
+from sim.rules.vocab import kinds, law
 from sim.rules.vocab.number_format import percent
 from sim.scenario.start_dates import day_of_beginning
 
@@ -160,6 +161,10 @@ def clause_value(clause: AmendableClause, value: float | None = None) -> str:
         held = [int(value) >> bit & 1 for bit, part in enumerate(clause.parts) if part != "none"]
         is_default = clause.name.startswith("in_case_of.") and value == UNSET_VALUES.get(clause.name.rpartition(".")[2], 0)
         return translate("general rule") if is_default else translate("{n} of {all}", n=sum(held), all=len(held))
+    if clause.name == "force_station" and value < 0:
+        return translate("at home") if value == law.AT_OWNERS else translate("as listed")
+    if clause.unit == "persons":
+        return format_number(value)
     if clause.choices:
         return choice_label(clause.choices[int(value)]) if 0 <= value < len(clause.choices) else translate("none")
     if clause.unit in ("share", "index"):

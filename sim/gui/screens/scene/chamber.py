@@ -29,8 +29,8 @@ from sim.narration.war_fronts import Wars, open_wars
 from sim.rules.compiler import call
 from sim.rules.vocab import kinds
 from sim.rules.world.buffer import StateBuffer
-from sim.rules.world.facts import power_in
 from sim.rules.world.layout import Setting
+from sim.rules.world.queries import power_in
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.utils.countries.flags import flag_code

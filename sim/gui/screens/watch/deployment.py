@@ -111,9 +111,8 @@ def _order_of(scene: CrisisScene, contingent: Contingent) -> np.record:
 def _journey(scene: CrisisScene, chamber: Chamber, contingent: Contingent, day: int, last_day: int, has_number: bool) -> Journey:
     world, state = chamber.space.world, contingent.state
     force = force_index(world, _order_of(scene, contingent))
-    route, unit = (int(world.contingents[field][force, state]) if force >= 0 else -1 for field in ("route", "unit"))
-    home = int(world.units["home"][unit]) if unit >= 0 else -1
-    origin = scene.episode.target if route == contingents.IN_COUNTRY else home if home >= 0 else state
+    route, origin = (int(world.contingents[field][force, state]) if force >= 0 else -1 for field in ("route", "origin"))
+    origin = scene.episode.target if route == contingents.IN_COUNTRY else origin - 1 if origin > 0 else state
     course = (_sea_lane(scene, origin) if route == contingents.SEA else ()) or (chamber.capital_of(origin),)
     rows = [
         TipRow(translate("Troops"), format_number(contingent.troops)),

@@ -2,8 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.vocab import kinds, law
-from sim.rules.world.facts import power_in
-from sim.rules.world.queries import is_member
+from sim.rules.world.queries import is_member, power_in
 from sim.rules.world.row_types import WorldRows
 
 OF_KIND = (

@@ -1,37 +1,12 @@
-"""A contingent arrives as a flow: a lead battalion first, its other ready troops at the rate of its lift, and the rest later."""
-
-import math
+"""The troops of a force that have arrived, and the log of their arrival."""
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import log_event
+from sim.rules.world.military.flows import NO_STREAM, flow_after, store_flow
 from sim.rules.world.row_types import ContingentRow, FormationRow, SettingRows, WorldRows
-
-Flow = tuple[float, float, float, float, float]
-"""The fields `first`, `standby`, `rate`, `second_rate` and `second_lag` of a contingent."""
-
-
-@rule
-def flow_after(flow: ContingentRow | FormationRow, days: int) -> float:
-    """Return how many troops could have arrived some days after the first, if there were no end to them."""
-    if days < 0:
-        return 0.0
-    carried = flow.first + flow.rate * days + flow.second_rate * max(0, days - flow.second_lag)
-    return min(carried, max(flow.first, flow.standby) + (flow.rate + flow.second_rate) * max(0, days - flow.notice))
-
-
-@rule
-def days_to_bring(troops: float, flow: Flow, notice: int) -> int:
-    """Return the days after the first arrival until so many troops are there. This is the inverse of `flow_after`."""
-    first, standby, rate, second_rate, second_lag = flow
-    days = ratio(max(0.0, troops - first), rate)
-    if days > second_lag:
-        days = (troops - first + second_rate * second_lag) / (rate + second_rate)
-    if troops > max(first, standby):
-        days = max(days, notice + ratio(troops - max(first, standby), rate + second_rate))
-    return -math.floor(-days)
 
 
 @rule
@@ -130,6 +105,6 @@ def extend_flow(
 ) -> None:
     """Let more troops follow those that have all arrived, after the usual notice. `lift` of them can come in `relief_days`."""
     p = setting.parameters[0]
-    flow.first, flow.standby, flow.rate, flow.second_rate = sent, sent, lift / p.relief_days, 0.0
+    store_flow(flow, (0.0, (0.0, sent, sent, lift / p.relief_days, 0.0, 0.0), 0.0, NO_STREAM))
     flow.notice = today + int(p.notice_of_others) - flow.arrives
     flow.complete = today + int(p.notice_of_others) + 1 + int(ratio(troops, flow.rate))

@@ -6,10 +6,12 @@ Deterrence, the request, the vote and the fight all count them here.
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import ratio
+from sim.rules.world.military.assigned_troops import share_deployed, spare_men
 from sim.rules.world.military.guards import engaged_elsewhere
 from sim.rules.world.military.means import army_left
 from sim.rules.world.queries import allied, is_member, keeps_troops_home, strength
 from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
+from sim.rules.world.units import unit_readiness, unit_station
 
 
 @rule
@@ -43,18 +45,13 @@ def stands_by(world: WorldRows, owner: int, host: int, enemy: int) -> bool:
 @rarely_called
 @rule
 def stationed_in(world: WorldRows, host: int, enemy: int) -> tuple[float, float, int]:
-    """Return the allied combat troops that stand in a state, their mean readiness, and the owner of the largest body or -1.
-
-    A scenario may list the same soldiers as a unit and as the staff of a base, so only the larger of those two totals counts.
-    """
-    today, owner, largest = world.now[0].day, -1, 0.0
-    in_units, in_bases, in_garrisons, ready = 0.0, 0.0, 0.0, 0.0
+    """Return the allied combat troops that stand in a state, their mean readiness, and the owner of the largest body or -1."""
+    owner, largest, total, ready = -1, 0.0, 0.0, 0.0
     for index in range(world.units.shape[0]):
         unit = world.units[index]
-        is_there = unit.home == host and unit.deployment == 0 and unit.since <= today < unit.until
-        if is_there and stands_by(world, unit.owner, host, enemy):
-            troops = unit.personnel * army_left(world, unit.owner)
-            in_units, ready = in_units + troops, ready + troops * unit.readiness
+        if unit_station(world, unit) == host and stands_by(world, unit.owner, host, enemy):
+            troops = spare_men(world, unit, host) * (1.0 - share_deployed(world, unit, -1, host))
+            total, ready = total + troops, ready + troops * unit_readiness(world, unit)
             if troops > largest:
                 owner, largest = unit.owner, troops
     for index in range(world.bases.shape[0]):
@@ -62,18 +59,17 @@ def stationed_in(world: WorldRows, host: int, enemy: int) -> tuple[float, float,
         holder = base.holder if base.holder >= -1 else world.organisations[-2 - base.holder].leading
         if base.host == host and base.status == kinds.BASE_OPEN and stands_by(world, holder, host, enemy):
             troops = base.personnel * base.combat * army_left(world, holder)
-            in_bases, ready = in_bases + troops, ready + troops * world.states[holder].readiness
+            total, ready = total + troops, ready + troops * world.states[holder].readiness
             if troops > largest:
                 owner, largest = holder, troops
     for index in range(world.garrisons.shape[0]):
         garrison = world.garrisons[index]
         if garrison.location == host and stands_by(world, garrison.commander, host, enemy):
-            in_garrisons += garrison.troops
+            total += garrison.troops
             ready += garrison.troops * world.states[garrison.commander].readiness
             if garrison.troops > largest:
                 owner, largest = garrison.commander, garrison.troops
-    readiness = ratio(ready, in_units + in_bases + in_garrisons)
-    return max(in_units, in_bases) + in_garrisons, readiness, owner
+    return total, ratio(ready, total), owner
 
 
 @rule

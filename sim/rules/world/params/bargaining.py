@@ -38,7 +38,6 @@ BARGAINING_PARAMETERS: tuple[Parameter, ...] = (
     assumed("business_slight", 0.08, 0.0, 1.0, "index", "grievance over a no to a routine motion, or over being outvoted"),
     assumed("secretary_influence", 12.0, 0.0, 50.0, "points", "influence gained by providing the secretary general"),
     assumed("interest_bill", 3.0, 0.0, 10.0, "logit", "objection to a full share of the bill for a routine motion"),
-    assumed("interest_veto", 5.0, 0.0, 15.0, "logit", "value that a member puts on its veto and its freedom to leave"),
-    assumed("interest_status_quo", 2.0, 0.0, 10.0, "logit", "objection to changing the charter or the order of offices"),
+    assumed("interest_status_quo", 2.0, 0.0, 10.0, "logit", "objection to changing a declared clause or the order of offices"),
 )
 # fmt: on

@@ -6,7 +6,7 @@ DEPLOYMENT_PARAMETERS: tuple[Parameter, ...] = (
     assumed("road_speed", 600.0, 50.0, 2000.0, "km per day", "speed of troops by rail and road"),
     assumed("road_capacity", 2000.0, 50.0, 50000.0, "persons per day", "troops that one contributor can move overland per day"),
     assumed("first_echelon", 500.0, 100.0, 50000.0, "persons", "the lead battalion of a contingent, which arrives first"),
-    assumed("standby_share", 0.02, 0.001, 0.2, "share", "part of an army that can leave at once if it has assigned fewer troops"),
+    assumed("standby_share", 0.02, 0.001, 0.2, "share", "part of a ready army that can leave at once, beside its assigned units"),
     assumed(
         "notice_of_others", 14.0, 0.0, 90.0, "days", "time by which troops that are not on standby follow the lead battalion",
         "judgement: NATO's follow-on forces have 10 to 30 days' notice",

@@ -681,15 +681,7 @@ INITIATIVE_WEIGHTS: tuple[Parameter, ...] = (
     assumed("lobby_will", 0.8, 0.0, 1.0, "share", "probability that a government lobbies when it can"),
     assumed("lobby_doubt_low", 0.25, 0.0, 1.0, "share", "probability of a yes below which lobbying is abandoned"),
     assumed("lobby_doubt_high", 0.9, 0.0, 1.0, "share", "probability of a yes above which lobbying is not needed"),
-    assumed("amend_burden", 0.7, 0.2, 1.0, "share", "cost and length to which a proposer reduces a motion that may fail"),
-    assumed(
-        "amend_doubt",
-        0.8,
-        0.0,
-        1.0,
-        "share",
-        "a motion is reduced if the probability that the most doubtful voter lets it pass is below this",
-    ),
+    assumed("amend_burden", 0.7, 0.2, 1.0, "share", "cost and length to which a proposer reduces a motion for a holdout"),
     assumed("withdraw_doubt", 0.1, 0.0, 1.0, "share", "probability of adoption below which a motion is not put to the vote"),
     assumed(
         "record_grievance",

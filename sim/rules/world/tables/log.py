@@ -25,6 +25,9 @@ YEARS = Table(
         real("interoperability", "index", UNIT, "interoperability on 31 December"),
         integer("members", "0..", "members on 31 December", "count"),
         real("drugs_seized", "tonnes", "0..", "seizures by the standing operation"),
+        real("unit_cost", "million USD", "0..", "cost of keeping the assigned units"),
+        real("deployment_cost", "million USD", "0..", "cost of its forces in the field, and of a patron's own help to a member"),
+        integer("members_lost", "0..", "members that left, were suspended or were expelled", "count"),
     ),
 )
 
@@ -71,6 +74,8 @@ RULINGS = Table(
         real("value", "", "", "the new text of a clause, or how far a statement falls short"),
         integer("business", "0..6", "its kind, if it is routine business or a renewal (`deals.BUSINESS`)"),
         integer("claim", "0..13", "in a ruling, the case that the crisis is claimed to be (`law.CASES`, from 1); otherwise 0"),
+        integer("riders", "0..", "how many further clauses an amendment changes"),
+        integer("holdout", "0..", "1 + the member for whose vote the request was reduced; 0 for none"),
     ),
 )
 

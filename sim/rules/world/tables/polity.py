@@ -3,6 +3,9 @@
 from sim.rules.vocab import kinds
 from sim.rules.world.fields import UNIT, Table, day, flag, identity, index, integer, real
 
+MOST_RIDERS = 23
+"""The clauses that one amendment can change beside its first."""
+
 NOW = Table(
     "now",
     ("1",),
@@ -222,13 +225,16 @@ CHARTERS = Table(
         real("chair_months", "months", "1..120", "Charter 13: months in the chair"),
         real("secretary_years", "years", "1..60", "Charter 17: term of the secretary general"),
         integer("session_month", "1..12", "month of the yearly session"),
-        real("leader_pays", "share", UNIT, "share of a deployment's cost that the leading power bears"),
+        real("leader_pays", "share", UNIT, "share of the cost of units and deployments that the leading power bears"),
         flag("no_exit", "whether withdrawal is forbidden"),
         integer("observers_may", "0..65535", "what an observer may ask for (bit of `kinds.INSTRUMENTS`)"),
         integer("partners_may", "0..65535", "what a partner may ask for (bit of `kinds.INSTRUMENTS`)"),
         integer("needs", "0..7", "default prerequisites for help beyond statements (bit of `sim.rules.vocab.law.NEEDS`)"),
         integer("contestable", "0..8191", "cases that the council may rule to be graver (bit of `sim.rules.vocab.law.CASES`)"),
         integer("dissent", "0..2", "noes that a consensus on the use of force survives, other than the leading power's"),
+        real("force_men", "persons", "-1..1000000", "men of the rapid reaction force; 0 for no force, -1 for its units' own"),
+        real("force_readiness", "share", "-1..1", "share of that force that can leave at once; -1 for its units' own"),
+        integer("force_station", "-2..", "the member in which that force stands; -1 for each unit's owner, -2 for its own home"),
     ),
 )
 
@@ -398,7 +404,16 @@ PROPOSALS = Table(
         integer("organ", "0..9", "the organ that votes on it, counted from 1; 0 or 9 for all members"),
         integer("business", "0..6", "its kind, if it is routine business or a renewal (`deals.BUSINESS`)"),
         integer("claim", "0..13", "in a ruling, the case that the crisis is claimed to be (`law.CASES`, from 1); otherwise 0"),
+        integer("riders", f"0..{MOST_RIDERS}", "how many further clauses an amendment changes (`riders`)"),
+        integer("holdout", "0..", "1 + the member for whose vote its burden was lowered; 0 for none"),
     ),
+)
+
+RIDERS = Table(
+    "riders",
+    ("P", str(MOST_RIDERS)),
+    "The further clauses of an amendment, which stand or fall with its first.",
+    (integer("clause", "0..", "its number (`sim.rules.world.law`)"), real("value", "", "", "its new value")),
 )
 
 VOTES = Table(
@@ -420,6 +435,8 @@ VOTES = Table(
         index("beneficiary", "the state whose government the motion serves; the voter itself if it is the proposer"),
         index("patron", "the leading power"),
         integer("on_claim", "0..5", "its vote on the upheld claim that binds it here (`kinds.CHOICES`)"),
+        real("treaty_gain", "logit", "", "the protection that an amendment gives it, less the obligations"),
+        flag("is_obliged", "whether the amendment adds to its obligations"),
         *(real(f"term_{name}", "logit", "", f"the term {name.replace('_', ' ')}") for name in kinds.VOTE_TERMS),
     ),
 )
@@ -494,13 +511,20 @@ POSITIONS = Table(
     ),
 )
 
-FLOW = (
-    real("first", "persons", "0..", "troops that can be there on the day of arrival"),
+STREAM = (
+    integer("lag", "0..", "days after the contingent's first arrival before this stream delivers", "days"),
+    real("first", "persons", "0..", "troops that can be there on that day"),
+    real("standby", "persons", "0..", "troops that are ready to leave at once"),
     real("rate", "persons a day", "0..", "troops that can follow each day"),
     real("second_rate", "persons a day", "0..", "troops that a slower route adds each day"),
-    integer("second_lag", "0..", "days after the first arrival before that route delivers", "days"),
-    real("standby", "persons", "0..", "troops that are ready to leave at once"),
-    integer("notice", "0..", "days after the first arrival before any others come", "days"),
+    integer("second_lag", "0..", "further days before that route delivers", "days"),
+)
+FLOW = (
+    real("present", "persons", "0..", "troops that stood in the host already"),
+    integer("notice", "0..", "days by which the troops that are not ready follow the first of their stream", "days"),
+    *STREAM,
+    real("detached", "persons", "0..", "troops that come from another place, in a stream of their own"),
+    *(field._replace(name=f"detached_{field.name}") for field in STREAM),
 )
 """The fields that `sim.rules.world.military.arrivals` reads."""
 
@@ -510,7 +534,10 @@ CONTINGENTS = Table(
     "What a state sends to a deployment.",
     (
         real("asked", "persons", "0..", "troops asked of it"),
+        real("quota", "persons", "0..", "its army's share of the need; 0 where only assigned units serve"),
         real("troops", "persons", "0..", "troops it sends"),
+        real("from_units", "persons", "0..", "those of them that belong to assigned units"),
+        real("obedience", "share", UNIT, "the chance that a member which was outvoted on this force obeys against its will"),
         day("arrives", "day of arrival"),
         real("probability", "share", UNIT, "estimated probability of contributing"),
         integer("answer", "0..2", "0 not asked, 1 contributes, 2 refuses"),
@@ -520,7 +547,8 @@ CONTINGENTS = Table(
         integer("caveat", "0..2", "what its government forbids it (`contingents.CAVEATS`)"),
         flag("caveat_ordered", "whether a player has set the caveat, so that ministers leave it alone"),
         integer("route", "0..4", "how it travels (`contingents.ROUTES`); 0 until it sets out"),
-        index("unit", "the unit that it is taken from; -1 for several or none"),
+        integer("origin", "0..", "1 + the state from which its main stream sets out; 0 until then"),
+        index("unit", "the only unit that its government has chosen to send; -1 for all its units and its army"),
         index("lifter", "the other state whose aircraft carry it; -1 for its own"),
     ),
 )
@@ -538,7 +566,6 @@ UNITS = Table(
         day("since", "first day"),
         day("until", "last day"),
         real("readiness", "share", UNIT, "share ready to deploy"),
-        integer("deployment", "0..", "serial of the deployment it is in"),
         index("home", "the host state when it is not deployed; -1 for its owner"),
     ),
 )

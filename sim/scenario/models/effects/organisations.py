@@ -1,15 +1,16 @@
 """Effects on an organisation: its charter, existence, forces, exercises and sessions."""
 
 from collections.abc import Mapping
-from typing import Annotated, Any, Literal
+from typing import Annotated, Any, Literal, Self
 
 from pydantic import Field, model_validator
 
 from sim.rules.script import opcodes
 from sim.rules.vocab import kinds
-from sim.rules.world.law import CLAUSE, NUMBER
+from sim.rules.world.law import NUMBER
+from sim.rules.world.tables.polity import MOST_RIDERS
 from sim.scenario.models.charter_clauses import clauses_of
-from sim.scenario.models.charters import FIRST_AGAINST, MEASURES, Charter, Measure, amended
+from sim.scenario.models.charters import FIRST_AGAINST, MEASURES, Charter, Covers, Measure, WrittenForce, amended
 from sim.scenario.models.common import Identifier, Share, Text
 from sim.scenario.models.effects.base import EffectBody, Encoder
 from sim.scenario.models.effects.operands import MOST_TROOPS, PositiveAmount
@@ -18,7 +19,6 @@ from sim.scenario.models.encoder import Instruction
 from sim.scenario.models.rungs import StandingForce
 
 OFFICES = ("the chair", "the office of secretary general")
-RULE_ON_BASES = ("council.foreign_base.rule", "council.foreign_base.majority")
 
 
 class Renewal(EffectBody):
@@ -70,28 +70,38 @@ def changes_before(events: Mapping[str, Any], organisation: str, name: str) -> l
 def describe_amendment(reader: Reader, row: Instruction, more: Instruction) -> str:
     """Describe an amendment or a proposed amendment of a clause."""
     words = reader.clause(row.b, row.x)
+    if row.op == opcodes.PROPOSE_AMENDMENT and row.y > 0 and more.a > 0:
+        words = reader.say("{clause} (further changes: {n})").format(clause=words, n=more.a)
     text = reader.say("the council votes: {}") if row.op == opcodes.PROPOSE_AMENDMENT else "{}"
     return text.format(f"{reader.organisation(row.a)}, {words}")
 
 
-class Amend(EffectBody):
+class _Amendment(EffectBody):
+    """Base class of changes to a charter. Loading turns the three levers into keys under `set`."""
+
+    describe = staticmethod(describe_amendment)
+    organisation: Identifier
+    set: Charter = Field(default_factory=Charter, description="charter keys; only those given are changed")
+    covers: Covers | None = Field(None, description="as the scenario's own key `covers`")
+    voting: str | None = Field(None, description="as the scenario's own key `voting`")
+    force: WrittenForce | None = Field(None, description="as the scenario's own key `force`")
+
+    @model_validator(mode="after")
+    def _something(self) -> Self:
+        if "articles" in self.set.model_fields_set:
+            raise ValueError("articles change by date: write `votes: {1992: Treaty 3, 2003: Charter 12}` in the charter itself")
+        if not self.set.model_fields_set:
+            raise ValueError("it changes nothing: write `covers`, `voting`, `force`, or keys of the charter under `set`")
+        return self
+
+
+class Amend(_Amendment):
     """Amends an organisation's charter with immediate effect, without a vote."""
 
     key = "amend"
     example = "amend: {organisation: CSTO, set: {in_case_of: {revolt: force}, votes: {aid: majority}}}"
     op = opcodes.AMEND
-    describe = staticmethod(describe_amendment)
     brings = (kinds.E_AMENDED,)
-    organisation: Identifier
-    set: Charter = Field(description="charter keys; only those given are changed")
-
-    @model_validator(mode="after")
-    def _something(self) -> "Amend":
-        if "articles" in self.set.model_fields_set:
-            raise ValueError("articles change by date: write `votes: {1992: Treaty 3, 2003: Charter 12}` in the charter itself")
-        if not self.set.model_fields_set:
-            raise ValueError("it changes nothing: write keys of the charter under `set`")
-        return self
 
     def encode(self, encoder: Encoder) -> None:
         """Emit one row per clause."""
@@ -100,34 +110,27 @@ class Amend(EffectBody):
             encoder.add(self.op, organisation, clause, x=value)
 
 
-class ProposeAmendment(EffectBody):
-    """A member puts an amendment of one clause to the council's vote. Cases, or a rule and its share, are voted on apart."""
+class ProposeAmendment(_Amendment):
+    """A member puts an amendment to the council, as one motion. New obligations need yes votes, and are then ratified."""
 
     key = "propose_amendment"
     example = "propose_amendment: {organisation: CSTO, by: KAZ, set: {in_case_of: {revolt: force}}}"
     op = opcodes.PROPOSE_AMENDMENT
-    describe = staticmethod(describe_amendment)
-    organisation: Identifier
     by: Identifier = Field(description="the member that proposes it")
-    set: Charter = Field(description="one key of the charter, or cases under `in_case_of`")
 
     def encode(self, encoder: Encoder) -> None:
-        """Emit one row per motion."""
+        """Emit one row for the first clause, and one for each further one. Those that are likely to be new come first."""
         organisation = encoder.organisation(self.organisation, "organisation")
         proposer = encoder.state(self.by, "by")
-        changes = clauses_changed(self.organisation, self.set, encoder, only_new=True)
-        if not changes:  # it restates the charter, which may have been amended by then
-            changes = clauses_changed(self.organisation, self.set, encoder, only_new=False)[:1]
-        elif changes[0][0] == NUMBER["base_consent"] and self.set.votes["foreign_base"].rule in ("consensus", "unanimity"):
-            changes = [one for one in changes if CLAUSE[one[0]].name not in RULE_ON_BASES]  # the consent of all overrides it
-        is_rule_and_share = sorted(CLAUSE[clause].field.name for clause, _ in changes) == ["majority", "rule"]
-        if len(changes) != 1 and not is_rule_and_share and {*self.set.model_fields_set} != {"in_case_of"}:
-            encoder.misstep(
-                "bad-value", f"a motion may change one clause, or individual cases, but this one changes {len(changes)}"
-            )
-            return
-        for clause, value in changes:
-            encoder.add(self.op, organisation, clause, proposer, value)
+        written = clauses_changed(self.organisation, self.set, encoder)
+        new = clauses_changed(self.organisation, self.set, encoder, only_new=True) if written else []
+        changes = [*new, *(one for one in written if one not in new)]
+        if len(changes) > 1 + MOST_RIDERS:
+            encoder.misstep("bad-value", f"a motion may change {1 + MOST_RIDERS} clauses, but this one has {len(changes)}")
+        elif changes:
+            encoder.add(self.op, organisation, changes[0][0], proposer, changes[0][1], len(changes) - 1)
+            for clause, value in changes[1:]:
+                encoder.add(opcodes.MORE, max(0, len(new) - 1), clause, x=value)
 
 
 class Propose(EffectBody):

@@ -77,7 +77,7 @@ def test_the_roll_call_of_a_second_appeal_recalls_the_first() -> None:
 
 
 def test_a_shorter_mandate_is_offered_with_the_troops_that_it_leaves(invasion: str) -> None:
-    table = Table.start(invasion, "RUS", ADDED_CRISIS, 138152518, WINDOW_KINDS)
+    table = Table.start(invasion, "RUS", ADDED_CRISIS, 1, WINDOW_KINDS)
     cut = re.search(r"a smaller force \(about ([\d,]+) troops instead of ([\d,]+)\)", table.question.briefs[0].text)
     assert cut and cut[0] in table.question.matter.text
     (motion,) = Council(table.game, "RUS").pending()
@@ -104,7 +104,7 @@ def test_the_fight_after_an_appeal_does_not_begin_unasked(vetoed: CrisisScene) -
 def test_a_roll_call_does_not_state_a_later_grant_as_its_own_result(vetoed: CrisisScene, monkeypatch: pytest.MonkeyPatch) -> None:
     assert not [block for block in roll_call_beat(vetoed).stage.tally if "gets" in block.heading]
     monkeypatch.setattr(vetoed, "is_watched", True)
-    assert ("Later, on 16 September, Armenia gets", "Observers") in [block[:2] for block in roll_call_beat(vetoed).stage.tally]
+    assert ("Later, on 15 September, Armenia gets", "Material aid") in [block[:2] for block in roll_call_beat(vetoed).stage.tally]
 
 
 @pytest.mark.parametrize(("seed", "has_halted"), [(5, True), (8, False)])

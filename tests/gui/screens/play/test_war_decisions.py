@@ -24,7 +24,7 @@ def wars(table, *preferred):
 
 
 def test_the_report_follows_the_orders_in_force_and_each_preview_its_answer():
-    table, reports = Table.start("armenia-2021", "ARM", "one-brigade", 6, WINDOW_KINDS), []
+    table, reports = Table.start("armenia-2021", "ARM", "one-brigade", 30, WINDOW_KINDS), []
     table.schedule.wars.asks_every_turn = True
     for war in wars(table, "plan:guard"):
         (page,), wording = war_prompt(table.question, war, "standard", "").pages, PlanWords(war)

@@ -1,6 +1,7 @@
 """A war is played and watched on its front, and what its screen says is true of the run."""
 
 import re
+from pathlib import Path
 
 import numpy as np
 import pytest
@@ -38,7 +39,7 @@ pytestmark = pytest.mark.extended
 @pytest.fixture(scope="module")
 def invasion(tmp_path_factory):
     file = tmp_path_factory.mktemp("war") / "invasion.yaml"
-    event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 20000}}"
+    event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
     file.write_text(f"format: 7\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8")
     return str(file)
 
@@ -64,7 +65,7 @@ def to_plan(table):
     return table.question
 
 
-@pytest.mark.parametrize(("seat", "seed", "language"), [("TJK", 1, "en"), ("TJK", 2, "ru"), ("RUS", 4, "en"), ("AFG", 2, "en")])
+@pytest.mark.parametrize(("seat", "seed", "language"), [("TJK", 1, "en"), ("TJK", 2, "ru"), ("RUS", 4, "en"), ("AFG", 3, "en")])
 def test_every_turning_point_shows_the_run_as_it_stands(window, seat, seed, language):
     (stage, screen), asked = window(seat, seed, language=language), 0
     for prompt in prompts(stage, screen):
@@ -149,8 +150,10 @@ def test_each_preview_is_readable_and_its_days_are_to_one_scale(invasion, monkey
     stage.app.close()
 
 
-def test_a_replay_skips_a_war_in_which_nothing_differs(invasion):
-    histories = (History(Setup(invasion, seed)) for seed in range(1, 30))
+def test_a_replay_skips_a_war_in_which_nothing_differs(invasion, tmp_path):
+    file = tmp_path / "invasion.yaml"
+    file.write_text(Path(invasion).read_text("utf-8").replace("30000", "20000"), "utf-8")
+    histories = (History(Setup(str(file), seed)) for seed in range(1, 30))
     wars = (
         (history, act, one) for history in histories for act, one in enumerate(history.episodes) if one.serial in history.added
     )

@@ -107,9 +107,13 @@ def test_the_target_of_a_players_attack_is_its_enemy_on_every_map():
         assert (looks["UKR"], looks["RUS"]) == (ENEMY, PLAYED)
 
 
-def beats_in(world, title):
-    """Return the stages, by the name of their beat, of the crisis in a first history whose title has these words."""
-    _, beats = featured(world)
+def beats_of_seed(world, seed):
+    return all_beats(History(Setup(world, seed), like=featured(world)[0]))
+
+
+def beats_in(world, title, seed=None):
+    """Return the stages, by the name of their beat, of the crisis in a history whose title has these words."""
+    beats = featured(world)[1] if seed is None else beats_of_seed(world, seed)
     serial = next(beat.crisis for beat in beats if beat.name == APPEAL and title in beat.stage.card.title)
     return {beat.name: beat.stage for beat in beats if beat.crisis == serial}
 
@@ -174,7 +178,7 @@ def test_the_stake_is_shown_before_the_vote_and_the_refusal_with_the_outcome():
     war = beats_in("preserved-ussr", "Civil war")
     assert war[APPEAL].tally[0][:2] == war[ROLL_CALL].tally_before[-1][:2] == ("At stake", "The government's survival")
     assert war[ROLL_CALL].call_order[-1] == "BLR"
-    assert war[OUTCOME].card.text.startswith("The council refused troops. The crisis ended 13 days later.")
+    assert war[OUTCOME].card.text.startswith("The council refused troops. The crisis ended 5 months later.")
 
 
 @pytest.mark.parametrize(("motive", "states"), [("shared threat", ["RUS"]), ("solidarity", [])])
@@ -188,13 +192,13 @@ def test_a_garrison_is_a_reason_only_for_its_owner_and_only_if_the_threat_decide
 
 
 def test_a_vote_stays_open_until_the_last_member_is_called():
-    war = beats_in("preserved-ussr", "Civil war")
+    war = beats_in("preserved-ussr", "Civil war", 13)
     assert {seat.stance.label for seat in war[APPEAL].seats if seat.stance} == {"Wavering", "Asks for help"}
     results = [tally_so_far(war[ROLL_CALL], called)[0].result for called in range(len(war[ROLL_CALL].seats))]
-    assert results == ["The members vote"] * 6 + ["The last word: Belarus"]
+    assert results == ["The members vote"] * 6 + ["The last word: Kazakhstan"]
 
 
 def test_a_voyage_that_outlasts_the_next_appeal_keeps_its_days():
-    voyage = next(beat for beat in featured("siberia")[1] if beat.name == DEPLOYMENT)
+    voyage = next(beat for beat in beats_of_seed("siberia", 3) if beat.name == DEPLOYMENT)
     assert voyage.ahead is not None
     assert f"{voyage.last_day - voyage.day} days' travel" in {seat.reason for seat in voyage.stage.seats}

@@ -1,0 +1,55 @@
+"""The chance that a voting rule adopts a motion, from each voter's chances. Sponsors and judges of a treaty share this count."""
+
+from sim.rules.compiler import rule
+from sim.rules.judgement.terms import can_block
+from sim.rules.vocab import kinds
+from sim.rules.vocab.arithmetic import logistic, ratio, square_root
+from sim.rules.world.queries import noes_tolerated
+from sim.rules.world.row_types import WorldRows
+
+HALF = 0.5
+"""The continuity correction of half a vote."""
+NORMAL = 1.702
+"""Scale factor that makes the logistic function approximate the normal CDF to within 0.01."""
+LEAST_SPREAD = 0.0001
+"""Minimum variance of the vote share; avoids division by zero when all voters are certain."""
+Count = tuple[float, float, float, float, float, float, float, float, float]
+"""The chances of no veto and of the leading power's yes; the voters; the mean and variance of the weight in favour, and the
+weight that counts; and the chances of none, one and two noes without a veto."""
+NO_VOTES = (1.0, 0.0, 0.0, 0.0, 0.0, 0.0, 1.0, 0.0, 0.0)
+
+
+@rule
+def reaches(mean: float, spread: float, needed: float) -> float:
+    """Return the probability that a sum of votes or payments reaches `needed`, given its mean and variance (`spread`)."""
+    return logistic(NORMAL * (mean - needed) / square_root(spread + LEAST_SPREAD))
+
+
+@rule
+def count_voter(world: WorldRows, organisation: int, matter: int, count: Count, state: int, yes: float, bearable: float) -> Count:
+    """Return a count with one more voter, given its chances of a yes, and of a yes or an abstention."""
+    unstopped, leads, voters, mean, spread, whole, none, one, two = count
+    procedure, no = world.procedures[organisation, matter], 1.0 - bearable
+    if can_block(world, organisation, matter, state):
+        unstopped *= yes if procedure.rule == kinds.UNANIMITY else 1.0 - no
+    else:
+        none, one, two = none * bearable, one * bearable + none * no, two * bearable + one * no
+    weight = world.seats[organisation, state].weight if procedure.rule == kinds.WEIGHTED_MAJORITY else 1.0
+    mean, spread = mean + weight * yes, spread + weight * weight * yes * (1.0 - yes)
+    whole += weight * (1.0 if procedure.abstention_counts == 1 else yes + no)
+    leads = yes if state == world.organisations[organisation].leading else leads
+    return unstopped, leads, voters + 1.0, mean, spread, whole, none, one, two
+
+
+@rule
+def chance_of_count(world: WorldRows, organisation: int, matter: int, count: Count) -> float:
+    """Return the chance of adoption once all voters are counted."""
+    unstopped, leads, voters, mean, spread, whole, none, one, two = count
+    procedure = world.procedures[organisation, matter]
+    if procedure.rule <= kinds.UNANIMITY:
+        tolerated = noes_tolerated(world, organisation, matter)
+        return unstopped * (none + one + (two if tolerated > 1 else 0.0)) if tolerated > 0 else unstopped
+    if procedure.rule == kinds.LEADING_POWER:
+        return leads
+    tie = HALF if procedure.rule == kinds.SIMPLE_MAJORITY else -HALF  # a tie fails a simple majority but passes the others
+    return unstopped * reaches(ratio(mean, whole), ratio(spread, whole * whole), procedure.majority + ratio(tie, voters))
