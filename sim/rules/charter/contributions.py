@@ -11,9 +11,10 @@ from sim.rules.world.crises.memory import note_deed
 from sim.rules.world.deals import add_favour
 from sim.rules.world.disputes import dispute_between
 from sim.rules.world.military.assigned_troops import assigned, men_of_units
+from sim.rules.world.military.belligerents import fighters_sent
 from sim.rules.world.pools import crisis_slot, open_decision, open_deployment
 from sim.rules.world.queries import keeps_troops_home, strength
-from sim.rules.world.row_types import WorldRows
+from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import troops_needed
 from sim.rules.world.units import standing_force, unit_men
 
@@ -151,6 +152,17 @@ def abstains_from(world, setting, motion, state):
 
 
 @rule
+def still_owed(world: WorldRows, setting: SettingRows, force: int, state: int, part: float) -> float:
+    """Return a member's part of a force, less the troops that it already has in that war. It still owes a lead battalion.
+
+    Otherwise a veto would pay: the patron would first come alone, and then again in full under a later mandate.
+    """
+    crisis = crisis_slot(world, world.deployments[force].crisis)
+    sent = fighters_sent(world, world.crises[crisis], state)[0] if crisis >= 0 else 0.0
+    return max(part - sent, min(part, setting.parameters[0].first_echelon))
+
+
+@rule
 def ask_for_troops(world, setting, motion, force, needed):
     """Ask each eligible member for its share of the troops and return how many were asked. Clauses 4.3, PK.4, RR.2, RR.3.
 
@@ -181,7 +193,7 @@ def ask_for_troops(world, setting, motion, force, needed):
             if part > 0.0:
                 world.contingents[force, state].quota = quota
                 committed = is_committed(world, organisation, state, instrument, world.votes[motion, state].choice)
-                ask_state(world, force, state, part, committed)
+                ask_state(world, force, state, still_owed(world, setting, force, state, part), committed)
                 asked += 1
     return asked
 
@@ -256,7 +268,7 @@ def awaits_contributions(world, serial):
 
 
 @rule
-def cover_troop_shortfall(world, force):
+def cover_troop_shortfall(world, setting, force):
     """Let a leading power that takes part make up for the members that stay at home or will not fight.
 
     Where armies serve it draws on its own, and no member's surplus lessens its part. Otherwise it draws on its assigned units.
@@ -273,6 +285,7 @@ def cover_troop_shortfall(world, force):
         if state != leading and not (is_fight and contingent.caveat == contingents.NO_COMBAT):
             lacking -= min(contingent.troops, contingent.quota) if own.quota > 0.0 else contingent.troops
     most = assigned(world, deployment.organisation, leading, deployment.instrument, deployment.host)
+    lacking = still_owed(world, setting, force, leading, lacking)
     own.troops = max(own.troops, min(lacking, strength(world, leading) if own.quota > 0.0 else most))
     if own.unit >= 0 and own.troops > unit_men(world, world.units[own.unit]):
         own.unit = -1
@@ -283,7 +296,7 @@ def muster(world, setting, force):
     """Start moving the force once all members have answered, or cancel it if no troops were offered. Clauses RR.1, RR.4."""
     deployment, troops, from_units = world.deployments[force], 0.0, 0.0
     organisation, instrument = deployment.organisation, deployment.instrument
-    cover_troop_shortfall(world, force)
+    cover_troop_shortfall(world, setting, force)
     for state in range(world.states.shape[0]):
         contingent = world.contingents[force, state]
         if contingent.troops > 0.0:

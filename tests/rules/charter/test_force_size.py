@@ -54,10 +54,10 @@ def test_the_leading_power_sends_what_others_did_not():
     unit["owner"], unit["organisation"], unit["force"], unit["personnel"] = LEADER, 0, kinds.PEACEKEEPERS, 800.0
     unit["since"], unit["until"] = 0, small.world.now["day"][0] + 9
     troops[place, FRIEND] = 100.0
-    call(cover_troop_shortfall, small.world, place)
+    call(cover_troop_shortfall, small.world, small.setting, place)
     assert troops[place, LEADER] == 0.0, "it stays away itself"
     troops[place, LEADER] = 500.0
-    call(cover_troop_shortfall, small.world, place)
+    call(cover_troop_shortfall, small.world, small.setting, place)
     assert troops[place, LEADER] == 800.0, "no more than it has assigned"
 
 
@@ -66,5 +66,5 @@ def test_where_armies_serve_no_surplus_of_an_ally_lessens_what_the_leading_power
     place = call(open_deployment, small.world, 0, kinds.COLLECTIVE_DEFENCE, 1, -1, VICTIM, 0, 1_000.0, 30.0, 7)
     rows = small.world.contingents[place]
     rows["quota"][[LEADER, FRIEND]], rows["troops"][[LEADER, FRIEND]] = (600.0, 100.0), (600.0, 900.0)
-    call(cover_troop_shortfall, small.world, place)
+    call(cover_troop_shortfall, small.world, small.setting, place)
     assert rows["troops"][LEADER] == 900.0, "a third member has refused its 300"

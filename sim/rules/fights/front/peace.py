@@ -3,9 +3,11 @@
 from sim.rules.compiler import rule
 from sim.rules.fights.axes import fallen_places, is_engaged
 from sim.rules.fights.entry_points import is_stranded
+from sim.rules.fights.front.comparison import power_ahead
 from sim.rules.fights.front.plans import is_held_back
 from sim.rules.fights.front_setup import is_onslaught
 from sim.rules.fights.outcome import ended_by_others
+from sim.rules.fights.positional_war import is_positional
 from sim.rules.fights.prospects import is_border_village, withdraws
 from sim.rules.fights.standoff import awaits_allies, has_enough, is_relieved
 from sim.rules.vocab import theatre as words
@@ -37,17 +39,26 @@ def is_reinforcing(world: WorldRows, theatre: int) -> bool:
 
 
 @rule
-def terms_of_peace(world: WorldRows, theatre: int) -> int:
+def is_outmatched(world: WorldRows, setting: SettingRows, theatre: int) -> bool:
+    """Return True if the defence, with its allies, is stronger in the field today than the invader of a new war."""
+    defence = power_ahead(world, setting, theatre, words.HOLDER, is_own=True, days=0)
+    is_new = world.theatres[theatre].begun <= 0.0 and not is_positional(world, theatre)
+    return is_new and defence > power_ahead(world, setting, theatre, words.CHALLENGER, is_own=True, days=0)
+
+
+@rule
+def terms_of_peace(world: WorldRows, setting: SettingRows, theatre: int) -> int:
     """Return the outcome if the fighting stopped today.
 
-    The invader leaves if its gains include no town and it has no claim to them. A state cedes land only to another state that
-    has taken its objective.
+    The invader leaves if its gains include no town, and it has no claim to them or is outmatched. Otherwise a defence that
+    stopped it sooner would lose the more often. A state cedes land only to another state that has taken its objective.
     """
     contest, is_state = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER].state >= 0
     if contest.taken <= 0.0:
         return words.HELD_OUT
-    if fallen_places(world, theatre) == 0 and not has_enough(contest) and (not is_state or withdraws(world, theatre)):
-        return words.SETTLED
+    if fallen_places(world, theatre) == 0 and not has_enough(contest):
+        if not is_state or withdraws(world, theatre) or is_outmatched(world, setting, theatre):
+            return words.SETTLED
     has_objective = world.theatre_places[theatre, contest.objective].has_fallen == 1
     return words.TERRITORY_LOST if has_objective and is_state else words.FROZEN_LINE
 
@@ -57,7 +68,7 @@ def imposed_end(world: WorldRows, setting: SettingRows, theatre: int) -> int:
     """Return the outcome of any fight that is ended from outside."""
     contest = world.theatres[theatre]
     if contest.is_front == 1 and contest.ends == words.RUNNING and contest.standoff == words.RUNNING:
-        return terms_of_peace(world, theatre)
+        return terms_of_peace(world, setting, theatre)
     return ended_by_others(world, theatre)
 
 
@@ -88,7 +99,7 @@ def front_verdict(world: WorldRows, setting: SettingRows, theatre: int) -> int:
         return words.HELD_OUT
     if holder.course == words.YIELDS:
         return words.TERRITORY_LOST
-    terms, has_towns = terms_of_peace(world, theatre), fallen_places(world, theatre) != 0
+    terms, has_towns = terms_of_peace(world, setting, theatre), fallen_places(world, theatre) != 0
     if invader.course == words.YIELDS:
         return words.SETTLED if has_towns else words.HELD_OUT
     is_offered = contest.has_ceasefire == 1 or (contest.offer >> words.CHALLENGER) & 1 == 1
