@@ -38,15 +38,11 @@ def fear_each_other(world, setting, first, second, own):
     """
     p = setting.parameters[0]
     there, back = world.pairs[first, second], world.pairs[second, first]
-    if there.affinity >= p.hostile_below:
-        there.threat, back.threat = 0.0, 0.0
-        return
-    hostility = (p.hostile_below - there.affinity) / (1.0 + p.hostile_below)
-    road = setting.roads[first, second]
-    reach = 1.0 if road.neighbours == 1 else ratio(p.fear_distance, p.fear_distance + road.distance)
-    other = strength(world, second)
-    there.threat = hostility * reach * ratio(other, own + other)
-    back.threat = hostility * reach * ratio(own, own + other)
+    road, other = setting.roads[first, second], strength(world, second)
+    near, far = (1.0, 1.0) if road.neighbours == 1 else (p.fear_distance, p.fear_distance + road.distance)
+    # One division and no branch, as this is among the commonest steps of a run.
+    per_soldier = ratio(max(0.0, p.hostile_below - there.affinity) * near, (1.0 + p.hostile_below) * far * (own + other))
+    there.threat, back.threat = per_soldier * other, per_soldier * own
 
 
 @rule
@@ -88,9 +84,9 @@ def patron_of(world, organisation, state):
     patron, pull = -1, 0.0
     for other in range(world.states.shape[0]):
         affinity = world.pairs[state, other].affinity
-        if affinity <= pull or other == state:  # a weight is at most 1
+        if is_member(world, organisation, other) or affinity <= pull or other == state:  # a weight is at most 1
             continue
-        if world.states[other].present == 1 and not is_member(world, organisation, other):
+        if world.states[other].present == 1:
             attraction = affinity * ratio(world.states[other].gdp, world.states[other].gdp + yardstick)
             patron, pull = other if attraction > pull else patron, max(pull, attraction)
     return patron, pull
@@ -121,13 +117,13 @@ def cohesion_of_members(world, setting, organisation):
     for first in range(world.states.shape[0]):
         if is_member(world, organisation, first):
             seat = world.seats[organisation, first]
-            members += 1.0
-            absence += seat.boycott
-            grievance += seat.grievance
+            of_first = 0.0  # a sum of its own, which need not wait for the others
             for second in range(first):
                 if is_member(world, organisation, second):
-                    ties += 0.5 * (1.0 + world.pairs[first, second].affinity)
-                    pairs += 1.0
+                    of_first += world.pairs[first, second].affinity
+            ties, pairs, members = ties + 0.5 * (members + of_first), pairs + members, members + 1.0
+            absence += seat.boycott
+            grievance += seat.grievance
     lost = p.cohesion_boycott * ratio(absence, members) + p.cohesion_grievance * ratio(grievance, members)
     return share(ratio(ties, pairs) - lost)
 

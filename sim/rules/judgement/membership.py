@@ -233,6 +233,17 @@ def must_leave_first(world: WorldRows, setting: SettingRows, organisation: int, 
 
 
 @rule
+def highest_chance(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> float:
+    """Return a bound on a member's monthly chance of a move, whatever its tie."""
+    p = setting.parameters[0]
+    if move == kinds.ASK_SUSPENSION or move == kinds.GIVE_NOTICE:
+        return world.now[0].highest_exit
+    if is_under_review(world, setting, organisation, state, move):
+        return 1.0
+    return MONTH * (2.0 * p.freeze_rate if move == kinds.FREEZE else p.thaw_rate) if move <= kinds.UNFREEZE else 1.0
+
+
+@rule
 def consider_membership(world, setting, organisation, state, asking, applying):
     """Sample a state's monthly membership moves and record the first that occurs as a decision for `sim.rules.charter` to apply.
 
@@ -257,8 +268,7 @@ def consider_membership(world, setting, organisation, state, asking, applying):
         for move in range(kinds.FREEZE, kinds.BOYCOTT):
             waits = move == kinds.ASK_SUSPENSION and not has_new_leader(world, setting, state)
             if not waits and is_open_to(world, setting, organisation, state, move):
-                is_exit = move == kinds.ASK_SUSPENSION or move == kinds.GIVE_NOTICE
-                highest = world.now[0].highest_exit if is_exit else 1.0
+                highest = highest_chance(world, setting, organisation, state, move)
                 key = asking if move == kinds.ASK_SUSPENSION else move_rng_key(world, move)
                 if consider_move(world, setting, organisation, state, move, years=MONTH, highest=highest, key=key):
                     return

@@ -27,20 +27,12 @@ def exp(x):
         x = -LARGEST_EXPONENT
     k = math.floor(x * INVERSE_LN2 + 0.5)
     r = (x - k * LN2_HIGH) - k * LN2_LOW
-    term = 1.0 / 6227020800.0
-    term = term * r + 1.0 / 479001600.0
-    term = term * r + 1.0 / 39916800.0
-    term = term * r + 1.0 / 3628800.0
-    term = term * r + 1.0 / 362880.0
-    term = term * r + 1.0 / 40320.0
-    term = term * r + 1.0 / 5040.0
-    term = term * r + 1.0 / 720.0
-    term = term * r + 1.0 / 120.0
-    term = term * r + 1.0 / 24.0
-    term = term * r + 1.0 / 6.0
-    term = term * r + 0.5
-    term = term * r + 1.0
-    term = term * r + 1.0
+    r2 = r * r  # the higher terms go in pairs (Estrin's scheme), which the processor computes side by side
+    r4 = r2 * r2
+    low = (1.0 / 6.0 + r * (1.0 / 24.0)) + r2 * (1.0 / 120.0 + r * (1.0 / 720.0))
+    middle = (1.0 / 5040.0 + r * (1.0 / 40320.0)) + r2 * (1.0 / 362880.0 + r * (1.0 / 3628800.0))
+    high = (1.0 / 39916800.0 + r * (1.0 / 479001600.0)) + r2 * (1.0 / 6227020800.0)
+    term = 1.0 + (r + r2 * (0.5 + r * (low + r4 * (middle + r4 * high))))
     if -SHIFTED < k < SHIFTED:  # exact, like `ldexp`, which is a slow library call
         return term * (float(1 << (int(k) + SHIFTED)) / float(1 << SHIFTED))
     return math.ldexp(term, int(k))

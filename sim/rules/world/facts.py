@@ -105,12 +105,16 @@ def named_place(world: WorldRows, theatre: int, index: int) -> int:
 @rule
 def status_in_fight(world: WorldRows, location: int) -> int:
     """Return a named place's status (`theatre.STATUSES`) in a fight that is still on, or -1 if there is none over it."""
-    status = -1
+    status, place = -1, world.places[location].same_as
     for theatre in range(world.theatres.shape[0]):
-        if world.theatres[theatre].crisis > 0:
-            for index in range(words.PLACES):
-                if named_place(world, theatre, index) == world.places[location].same_as:
-                    status = world.theatre_places[theatre, index].status
+        for row in range(place, world.places.shape[0] if world.theatres[theatre].crisis > 0 else 0):
+            named = world.places[row]
+            if named.same_as == place:
+                for index in range(words.PLACES):
+                    site = world.theatre_places[theatre, index]
+                    is_alike = site.number == named.number or site.longitude == named.longitude  # which saves most searches
+                    if is_alike and named_place(world, theatre, index) == place:
+                        status = site.status
     return status
 
 
