@@ -7,6 +7,7 @@ import numpy as np
 
 from sim.narration.claims import Claim, read_claim
 from sim.narration.standoffs import REACTIONS, Relief, read_relief
+from sim.narration.treaty_effects import treaty_effects
 from sim.rules.engine.run import Ruling, Run
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
@@ -66,12 +67,13 @@ def days_of_crises(rulings: list[Ruling], events: np.ndarray) -> range:
 
 
 class CrisisTrace:
-    """A finished run: its `events` and `rulings`, the `claims` by the serial of their motion, and the `reactions` in order."""
+    """A finished run: its `events` and `rulings`, the `claims` and `effects` by their motion's serial, and the `reactions`."""
 
     def __init__(self, run: Run, names: Names, days: range = range(NEVER)) -> None:
         """Simulate the run to its end. Claims and reactions are noted only on `days`, which take longer."""
         self.rulings: list[Ruling] = []
         self.claims: dict[int, Claim] = {}
+        self.effects: dict[int, list[str]] = {}
         self.reactions: list[Reaction] = []
         self._run, self._names = run, names
         self._expected: dict[int, float] = {}
@@ -89,6 +91,7 @@ class CrisisTrace:
             for part in run.live(min(stop, run.last_day + 1)):
                 events.append(part.events.tobytes())
                 self.rulings += part.rulings
+                self.effects |= {int(one.ruling.serial): [*treaty_effects(one, world, names)] for one in part.rulings}
                 for row in part.events if self._due else ():
                     if int(row["kind"]) in CHOICES and (due := self._due.pop(int(row["subject"]), None)) is not None:
                         self.reactions.append(due._replace(choice=CHOICES[int(row["kind"])]))

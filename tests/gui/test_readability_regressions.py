@@ -39,7 +39,9 @@ def test_a_force_in_place_stands_on_the_map(stage):
     marks = [note for note in stage.ui.notes if note.id.startswith("map.deployment:")]
     rows = stage.app.top.view.game.snapshot.world.deployments
     (troops,) = rows["troops"][rows["stage"] == kinds.IN_PLACE]
-    assert {note.text.removesuffix(" · arriving") for note in marks} == {f"CSTO · {troops:,.0f}"}
+    contingents = stage.app.top.view.game.snapshot.world.contingents[rows["stage"] == kinds.IN_PLACE]
+    is_arriving = contingents["complete"][contingents["troops"] > 0].max() > stage.app.top.view.game.day
+    assert {note.text for note in marks} == {f"CSTO · {troops:,.0f}" + " · arriving" * bool(is_arriving)}
     stage.click(marks[0].id)
     assert stage.app.top.view.panel == "force"
     stage.app.top.view.leave()

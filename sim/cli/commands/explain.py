@@ -171,6 +171,8 @@ def show_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace |
             continue
         for line in describe_claim(ruling, trace.claims[serial]) if serial in trace.claims else ():
             show_wrapped(single_line(line))
+        for effect in trace.effects.get(serial, ()):
+            show_wrapped(f"   {single_line(effect)}")
         if with_votes:
             show_votes(ruling, names)
         if (reaction := reaction_to(ruling, trace)) is not None:

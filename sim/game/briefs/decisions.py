@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from sim.game.briefs import wording
 from sim.game.briefs.own_help import own_help_brief
 from sim.game.briefs.records import Brief, Caption, Effect
-from sim.game.briefs.votes import other_war_words, stands_on
+from sim.game.briefs.votes import further_changes, other_war_words, stands_on
 from sim.game.session import Game
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
@@ -89,13 +89,16 @@ def decision_brief(game: Game, decision: OpenDecision) -> Brief:
         return brief._replace(
             text=f"{sentence_case(translate_message(relief.text, language))}.", ask=translate(ASKS["choose"], language)
         )
+    if kind == "ratify":
+        adopted = [one for one in game.rulings if one.passed and (one.matter, one.organisation) == ("amendment", organisation)]
+        texts = "; ".join(one.motion for one in adopted if one.day == adopted[-1].day)
+        return brief._replace(text=translate("{texts}. This adds obligations.", language, texts=sentence_case(texts)))
     return brief._replace(text=translate(STORIES[kind], language, organisation=called)) if kind in STORIES else brief
 
 
 STORIES = translatable({
     "consent": "{organisation} would send troops into your country.", "renew": "The treaty's term is ending.",
     "membership": "You are invited to join.", "sign": "The treaty is open for signature.",
-    "ratify": "The council has adopted an amendment that adds obligations.",
 })  # fmt: skip
 
 
@@ -138,7 +141,7 @@ def _deal(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
     motion = council.motion(deal.subject)
     return brief._replace(
         kicker=translate("Before the vote", language), stands=stands_on(council, motion), organisation=motion.organisation,
-        crisis=max(0, motion.crisis),
+        crisis=max(0, motion.crisis), text=f"{brief.text} {further_changes(council, deal.subject)}".strip(),
     )  # fmt: skip
 
 

@@ -75,3 +75,15 @@ def test_a_harmless_amendment_costs_nothing():
     assert before["unit_cost"].mean() == pytest.approx(after["unit_cost"].mean(), rel=1e-3)
     assert after["would_refuse"].mean() == pytest.approx(before["would_refuse"].mean(), abs=0.02)
     assert after["members_lost"].sum() <= before["members_lost"].sum() + 2
+
+
+@pytest.mark.parametrize(
+    ("threat", "deeper"),
+    [
+        (Threat("siberia", "2016-03-01", "border war", "CUB", "BRA", 166_300), "four times"),
+        (Threat("real-timeline", "2023-03-01", "border war", "BLR", "UKR", 89_200), "forward"),
+    ],
+)
+def test_an_invader_that_is_stopped_sooner_keeps_no_strip_for_that(threat, deeper):
+    (change,) = paired(trial([threat], 300, ["shipped", deeper]), "shipped", deeper).iter_rows(named=True)
+    assert change["lost"] <= 2.5 * change["error"]

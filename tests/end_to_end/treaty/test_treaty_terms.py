@@ -6,9 +6,14 @@ from functools import cache
 
 import numpy as np
 import pytest
-from end_to_end.treaty.threats import Threat, started
+from end_to_end.treaty.threats import Laboratory, Threat, started
 
 from sim.game.diplomacy.motion_view import MotionFork
+from sim.game.review.alternatives import leave_to_ministers
+from sim.game.session import Game
+from sim.game.storage.saves import load, save
+from sim.game.turns.table import Table
+from sim.narration.crisis_trace import CrisisTrace
 from sim.narration.motions import describe_motion
 from sim.narration.rulings import as_values
 from sim.narration.short_chronicle import ShortChronicler
@@ -113,8 +118,8 @@ def deeds_of_the_outvoted(year, **parameters):
 
 def test_an_outvoted_member_obeys_shirks_or_leaves():
     """Membership is worth much in 2016, and little in 2023."""
-    attached, unbound = deeds_of_the_outvoted(2016), deeds_of_the_outvoted(2016, outvoted_obedience=0)
-    assert attached["obeys"] > unbound["obeys"] and attached["shirks"] > 0, (attached, unbound)
+    unbound, attached, strict = (deeds_of_the_outvoted(2016, outvoted_obedience=one) for one in (0.0, 0.2, 0.8))
+    assert unbound["obeys"] < attached["obeys"] < strict["obeys"] and strict["shirks"] > 0, (unbound, attached, strict)
     assert deeds_of_the_outvoted(2023, outvoted_exit=10)["leaves"] > deeds_of_the_outvoted(2023, outvoted_exit=0)["leaves"] == 0
 
 
@@ -135,3 +140,57 @@ def test_a_force_is_cut_only_for_a_holdout_whom_the_reports_name():
                 lines = (*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest())
                 assert any(f"because {name} would block the whole" in line.text for line in lines)
     assert 0 < cuts < forces / 4
+
+
+@pytest.mark.parametrize(
+    ("threat", "law", "words"),
+    [
+        (
+            Threat("real-timeline", "2019-03-01", "invasion", "ARM", "TUR", 47_000),
+            {"set": {"votes": {"use_of_force": {"binds": "all"}}}},
+            "only a no keeps its troops at home",
+        ),
+        (Threat("real-timeline", "2023-03-01", "invasion", "ARM", "AZE", 30_000), BALLOT, "Russia is outvoted"),
+        (Threat("real-timeline", "2019-03-01", "incursion", "KGZ", None, 8_000), BALLOT, "This force attacks the rebels"),
+    ],
+)
+def test_a_trace_names_each_way_in_which_a_deeper_treaty_protects_less(threat, law, words):
+    def is_named(design, seed):
+        start = laboratory.prepared(threat, design)
+        trace = CrisisTrace(Run(start, seed), start.names, range(day, day + 90))
+        return any(words in effect for effects in trace.effects.values() for effect in effects)
+
+    day = date.fromisoformat(threat.start).toordinal()
+    laboratory = Laboratory([threat], {"deeper": law, "control": {"force": "none", "voting": "consensus"}})
+    seed = next(seed for seed in range(1, 400) if is_named("deeper", seed))
+    assert not is_named("control", seed)
+
+
+def test_a_game_saved_in_mid_deployment_goes_on_as_it_would_have(tmp_path):
+    file = tmp_path / "war.yaml"
+    file.write_text(
+        "format: 9\nextends: real-timeline\nstart: 2023-04-01\nforce: {men: 40000, station: KGZ}\n"
+        "events: {war: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}}\n",
+        "utf-8",
+    )
+    game = Game.start(str(file), 1, {"BLR": "person"})
+    leave_to_ministers(game, date(2023, 5, 8).toordinal())
+    contingents = game.space.world.contingents
+    assert ((contingents["detached"] > 0) & (contingents["complete"] > game.day)).any()
+    copy = load(save(game, tmp_path / "war.article4"))
+    for one in (game, copy):
+        leave_to_ministers(one, date(2023, 9, 1).toordinal())
+    assert np.array_equal(game.space.buffer, copy.space.buffer)
+
+
+def test_a_player_is_told_what_it_ratifies(tmp_path):
+    file = tmp_path / "reform.yaml"
+    file.write_text(
+        "format: 9\nextends: real-timeline\nstart: 2016-01-01\nparameters: {vote_habit: 5}\n"
+        "events: {reform: {at: 2016-02-01, do: [{propose_amendment: {organisation: CSTO, by: RUS, voting: ballot}}]}}\n",
+        "utf-8",
+    )
+    table = Table(Game.start(str(file), 1, {"KAZ": "person"}), ("vote", "decision"))
+    while "ratify" not in (question := table.question).briefs[0].ask:
+        table.play("vote:yes" if "vote:yes" in question.briefs[0].captions else question.moves[0])
+    assert "majority" in question.briefs[0].text

@@ -36,7 +36,7 @@ WARNING, LENGTH = timedelta(days=61), timedelta(days=540)
 """From the start to the threat, and to the end of a run."""
 TARGET = "the target"
 OF_CRISIS = ("seed", "lost", "outcome", "response", "troops_arrived", "own_help_arrived", "days_to_half", "advance")
-FRESH = 2028
+FRESH = 2029
 """The seed of the threats that are tested and reported."""
 STEPS = (
     ("no force", "shipped"), ("shipped", "four times"), ("unready", "ready"), ("shipped", "forward"), ("shipped", "ballot"),
@@ -189,7 +189,6 @@ def paired(rows, weaker, deeper):
     return pairs.group_by("threat", maintain_order=True).agg(
         lost=lost.mean(),
         error=lost.std() / pl.len().sqrt(),
-        advance=change(lambda side: pl.col(f"advance{side}")).mean(),
         troops=change(lambda side: pl.col(f"troops_arrived{side}")).mean(),
         repelled=change(lambda side: pl.col(f"outcome{side}") == "held").mean(),
         kept_peace=change(lambda side: pl.col(f"response{side}").eq_missing("peacekeepers")).mean(),
@@ -202,7 +201,6 @@ def harms(rows, least_errors):
         for one in paired(rows, weaker, deeper).filter(pl.col("lost") > least_errors * pl.col("error")).iter_rows(named=True):
             effects = {
                 "veto": deeper == "binds all" and one["troops"] < 0.0,
-                "early ceasefire": deeper == "forward" and (one["advance"] or 0.0) < 0.0,
                 "fighting mandate": one["kept_peace"] < -0.5 and one["repelled"] > 0.0,
             }
             yield one["threat"], deeper, one["lost"], next((name for name, applies in effects.items() if applies), "")

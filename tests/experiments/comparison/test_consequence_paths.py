@@ -73,7 +73,7 @@ def keys(search):
     return [(one.key, side) for one, side in search.alone]
 
 
-def test_a_defeat_is_traced_to_a_reduced_force_and_its_holdout():
+def test_a_defeat_is_traced_to_a_holdout_and_goes_away_when_no_motion_is_reduced():
     def ballot(burden):
         text = INVASION.replace("20000", "30000") + f"parameters: {{amend_burden: {burden}}}\n"
         return TheChange([MilestoneReader(build(load_text(text + rule))) for rule in ("", "voting: ballot\n")])
@@ -89,7 +89,7 @@ def test_a_defeat_is_traced_to_a_reduced_force_and_its_holdout():
         assert not is_traced(1)
         traced += [seed] * is_traced(0)
     assert len(traced) >= 4
-    assert not any(one.ruling["holdout"] for seed in traced for one in search_pair(control, seed).runs[0].rulings)
+    assert sum((defeat, 0) in keys(search_pair(control, seed)) for seed in traced) <= len(traced) / 4, traced
 
 
 def test_a_defeat_is_traced_to_an_abolished_force():

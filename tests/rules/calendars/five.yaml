@@ -42,7 +42,7 @@ events:
       by: FEN
       intensity: 0.65
       external: 1.0
-      clarity: 0.1026
+      clarity: 0.1
       men: 11000
       troops: modern
       holders: 6000

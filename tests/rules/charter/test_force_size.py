@@ -3,7 +3,7 @@
 import pytest
 from rules.dynamics.dynamics_world import FRIEND, LEADER, VICTIM, small_world
 
-from sim.rules.charter.contributions import cover_troop_shortfall
+from sim.rules.charter.contributions import cover_troop_shortfall, still_owed
 from sim.rules.compiler import call
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
@@ -68,3 +68,14 @@ def test_where_armies_serve_no_surplus_of_an_ally_lessens_what_the_leading_power
     rows["quota"][[LEADER, FRIEND]], rows["troops"][[LEADER, FRIEND]] = (600.0, 100.0), (600.0, 900.0)
     call(cover_troop_shortfall, small.world, small.setting, place)
     assert rows["troops"][LEADER] == 900.0, "a third member has refused its 300"
+
+
+def test_troops_that_a_member_already_has_in_the_war_count_towards_its_part():
+    small = small_world()
+    small.world.now["crises_used"], small.world.crises["serial"][0], small.world.crises["stage"][0] = 1, 1, kinds.CRISIS_OPEN
+    alone, joint = (
+        call(open_deployment, small.world, body, kinds.COLLECTIVE_DEFENCE, 1, -1, VICTIM, 0, 9_000.0, 30.0, 7) for body in (-1, 0)
+    )
+    small.world.deployments["stage"][alone], small.world.contingents["troops"][alone, LEADER] = kinds.IN_PLACE, 6_000.0
+    owed = [call(still_owed, small.world, small.setting, joint, LEADER, part) for part in (9_000.0, 6_000.0, 100.0)]
+    assert owed == [3_000.0, small.setting.parameters["first_echelon"][0], 100.0]

@@ -212,7 +212,7 @@ def test_the_attacker_expects_what_the_council_and_the_patron_do(rule, habit):
 
 
 def test_a_forecast_of_the_fight_includes_the_reaction():
-    start = start_of("organisations: {PACT: {habits: {help: -3}}}\nparameters: {contribute_habit: 4}")
+    start = start_of("organisations: {PACT: {habits: {help: -3}}}\nparameters: {contribute_habit: 4, standby_share: 0.05}")
     run = Run(start, 1)
     list(run.live(date(2000, 3, 6).toordinal()))
     world, seen = run.space.world, np.zeros((200, len(SEEN)))
@@ -226,7 +226,7 @@ def test_a_forecast_of_the_fight_includes_the_reaction():
     look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, 0, np.zeros((0, 2)), seen)
     # The lower bound only keeps the comparison from being empty. It is low because troops that are still on their way commit
     # their senders only in part (`backing_of`).
-    assert 0.15 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1
+    assert 0.2 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1
 
 
 @pytest.mark.extended

@@ -27,10 +27,6 @@ def start_of(change):
     return build(variant(change))
 
 
-KNOWN = {"habituation_rate": {"georgia_war_2008"}}
-"""An open fault: the reference of this war does not follow that rate, so a faster one halves the war's chance."""
-
-
 def ratios(change="", mode=history.REPLAYED, **values):
     """Return each recorded event's chance over its reference, as `explain` shows them."""
     start = start_of(change)
@@ -49,8 +45,7 @@ def test_no_parameter_of_the_risks_makes_a_recorded_event_unlikely(parameter):
     below, above = uncertainty_range(parameter, value, None)
     for other in (max(parameter.low, value - below), min(parameter.high, value + above)):
         changed = ratios(**{parameter.name: other})
-        unlikely = {event for event in usual if changed[event] < 0.85 * min(1.0, usual[event])}
-        assert unlikely <= KNOWN.get(parameter.name, set()), (other, changed)
+        assert all(changed[event] >= 0.85 * min(1.0, usual[event]) for event in usual), (other, changed)
 
 
 def test_a_weight_still_decides_what_a_change_does():
