@@ -1,4 +1,4 @@
-"""The shorthand of a what-if: the id and title that it may omit, and its `start`, and the treaty's levers."""
+"""The shorthand of a what-if: the id and title that it may omit, its `start`, and the treaty's levers."""
 
 import re
 import unicodedata

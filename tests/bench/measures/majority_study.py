@@ -14,7 +14,7 @@ FOLDER = ROOT / "docs" / "studies" / "majority-voting"
 GRANTS = "granted_force", "rapid_force_deployed"
 ARMENIA = "armenia_sept_2022", "armenia_sept_2022.upheld", "armenia_sept_2022.troops"
 ANSWER = re.compile(r"^Answer:\n((?: .*\n)+)", re.MULTILINE)
-DIFFERENCES = re.compile(r"^Does the difference between.*\n((?:.*\S  .*\n| .*\n)+)", re.MULTILINE)
+DIFFERENCES = re.compile(r"^Does the difference between.*\n((?:.*\S  .*\n|[ -].*\n)+)", re.MULTILINE)
 CONTINUATION = re.compile(r"\n +(?=[^ A-Z])")
 """Where the terminal has broken a long note."""
 WIDTH = 120

@@ -28,7 +28,7 @@ def measure_designs(scale: float) -> dict[str, Figure]:
     threats, found = rows["threat"].n_unique(), Counter(harm[3] or "unexplained" for harm in harms(rows, NOISE))
     method = (
         f"{threats} generated invasions, border wars and risings in the three worlds and NATO, {runs} paired runs of 18 months "
-        f"each. Of {threats * len(STEPS)} comparisons of a design with a deeper one, {found.total()} lose more often by over "
+        f"each. In {found.total()} of {threats * len(STEPS)} comparisons, the deeper design loses more often by over "
         f"three standard errors{''.join(f'; {name}: {count}' for name, count in found.items())}."
     )
     return {"designs": Figure(table(head, body), method)}

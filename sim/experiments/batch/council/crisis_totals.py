@@ -58,7 +58,7 @@ KEY = ("event", "kind", "target")
 CRISIS = ("seed", "crisis")
 CRISIS_FACTS = ("date", "peak", "appealed", "organisation", "troops_arrived", "own_help_arrived", "outcome")
 COUNTED_RUNS = ("defence_invoked", "defence_adopted", "rapid_force_deployed", "rapid_force_served", "rapid_force_fought")
-"""The last came with format 5."""
+"""Earlier formats lack the last two."""
 RUNS_AT_ONCE = 20_000
 """Limits the memory that a large batch needs."""
 FEWEST_AT_ONCE = 2500

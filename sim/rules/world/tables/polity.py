@@ -526,7 +526,7 @@ FLOW = (
     real("detached", "persons", "0..", "troops that come from another place, in a stream of their own"),
     *(field._replace(name=f"detached_{field.name}") for field in STREAM),
 )
-"""The fields that `sim.rules.world.military.arrivals` reads."""
+"""The fields that `sim.rules.world.military.flows` reads."""
 
 CONTINGENTS = Table(
     "contingents",
