@@ -241,7 +241,7 @@ def sweep(
     *,
     design: str = "lhs",
     points: int = 300,
-    runs: int = 10,
+    runs: int | None = None,
     seed: int = 1,
     until: Day | None = None,
     out: World | None = None,
@@ -259,10 +259,10 @@ def sweep(
 
     Args:
         worlds: One scenario or several, by id or path.
-        vary: The parameters, as for `article4 sweep --vary`: `NAME`, a pattern with `*`, or `PATTERN=LOW..HIGH`.
+        vary: As for `article4 sweep --vary`: `NAME`, a pattern with `*`, `PATTERN=LOW..HIGH`, or `PATH=VALUE,VALUE`.
         design: `"lhs"`, `"grid"`, `"morris"` or `"sobol"`.
         points: The maximum number of design points; a design may use fewer.
-        runs: The number of runs per point and scenario.
+        runs: The number of runs per point and scenario: 10 by default, and 300 with lists of values.
         seed: The seed of the design and of the first run.
         until: The last day to simulate. Defaults to the end of each scenario.
         out: The result folder, in which an interrupted sweep resumes. Defaults to a temporary one.

@@ -146,6 +146,12 @@ def load_for_runs(name_or_path: str | os.PathLike[str], overrides: Iterable[str]
     return _admitted(examine(name_or_path, overrides, is_played=False))
 
 
+@gc_paused()
+def load_once(name_or_path: str | os.PathLike[str], overrides: Iterable[str]) -> LoadedScenario:
+    """Like `load_for_runs`, for one of many variants. Caching each would take longer than its runs, and fill the disk."""
+    return _admitted(_examine_file(find(name_or_path), tuple(overrides), is_played=False))
+
+
 class Outline(BaseModel):
     """The summary of a scenario that is shown in lists."""
 

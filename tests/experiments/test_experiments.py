@@ -66,7 +66,7 @@ def plan_for(runs=3, until=None):
 
 
 def test_a_point_is_the_batch_with_that_value(tmp_path):
-    sweep = Sweep(plan_for(), {"minimal": lambda: build(load(MINIMAL))}, tmp_path / "sweep")
+    sweep = Sweep(plan_for(), {"minimal": build(load(MINIMAL))}, tmp_path / "sweep")
     sweep.open(replace=False)
     found = pl.read_parquet(sweep.perform(2, lambda _done, _of: True))
     assert found["seed"].to_list() == [5, 6, 7] * 3
@@ -79,12 +79,7 @@ def test_a_point_is_the_batch_with_that_value(tmp_path):
 
 
 def test_an_interrupted_sweep_goes_on(tmp_path):
-    started = []
-
-    def beginning():
-        started.append(1)
-        return build(load(MINIMAL))
-
+    beginning = build(load(MINIMAL))
     plan = plan_for(runs=64)  # a piece a point
     whole, broken = (Sweep(plan, {"minimal": beginning}, tmp_path / name) for name in ("whole", "broken"))
     whole.open(replace=False)

@@ -48,7 +48,7 @@ def command(
         ),
     ] = None,
     ballot: Annotated[
-        bool, typer.Option("--ballot", help="Compare one scenario under consensus with itself under a simple majority.")
+        bool, typer.Option("--ballot", help="Compare each scenario under consensus with itself under a simple majority.")
     ] = False,
     list_outcomes: ListOutcomesOption = False,
     partings: Annotated[
@@ -106,15 +106,22 @@ def command(
 
     options = RunOptions(runs, seed, crises.value, uncertainty(uncertain), series, recorded_until(since, as_recorded))
     names, changes = tuple(worlds), tuple(overrides or ())
-    if ballot:
+    way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
+    makes_room, out = way.makes_room(out), out or Path("compared")
+    if ballot and len(names) > 1 and not list_outcomes:
+        from sim.cli.commands.sweep import sweep_and_print
+
+        request = comparisons.ComparisonRequest(names, changes, options, partings or 0, factorial, agents, tuple(outcome or ()))
+        grid = comparisons.worlds_by_voting_rules(request)
+        sweep_and_print(grid, out, way, makes_room=makes_room, quiet=quiet, as_json=as_json)
+        return DONE
+    if ballot and len(names) == 1:
         names, changes = comparisons.under_both_voting_rules(names, changes)
     traced = comparisons.PARTINGS if partings is None else partings
     request = comparisons.ComparisonRequest(names, changes, options, traced, factorial, agents, tuple(outcome or ()))
     if list_outcomes:
         print_outcomes(comparisons.list_outcomes(request, Screen(quiet)), as_json)
         return DONE
-    way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
-    makes_room, out = way.makes_room(out), out or Path("compared")
     result = comparisons.run_comparison(request, out, Screen(quiet), way, makes_room=makes_room)
     if result is None:
         return DONE

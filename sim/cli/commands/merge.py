@@ -38,6 +38,8 @@ def command(
         page = write_page(target)
         if not quiet:
             print_comparison(target, merged.comparison, merged.consequences, page, tables=tables)
-    elif not quiet:
-        print_sweep(merged)
+    else:
+        page = write_page(target) if merged.grid else None
+        if not quiet:
+            print_sweep(merged, page)
     return DONE

@@ -1,6 +1,7 @@
 """`article4 sweep`: run scenarios over a range of parameter values and report which parameters matter."""
 
 import enum
+from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -16,6 +17,7 @@ from sim.experiments.drivers.options import ExecutionOptions, usable_cores
 from sim.utils.command_lines import quote_word
 
 if TYPE_CHECKING:
+    from sim.experiments.drivers.sweeps import SweepRequest
     from sim.experiments.sweep.findings import SweepFindings
 
 
@@ -34,20 +36,22 @@ def command(
         list[str] | None,
         typer.Option(
             "--vary",
-            metavar="NAME[=LOW..HIGH]",
-            help="A parameter or a pattern such as 'weight_*'. Default range: the scenario's, else its limits. Repeatable.",
+            metavar="NAME[=LOW..HIGH|=A,B]",
+            help="A parameter or a pattern such as 'weight_*', with a range; covers, voting or force; or any path that --set "
+            "takes, with a list of values. Repeatable.",
         ),
     ] = None,
     design: Annotated[
         Design, typer.Option(help="lhs spreads points evenly, grid combines values, morris ranks many, sobol splits variance.")
     ] = Design.lhs,
     table: Annotated[
-        Path | None, typer.Option("--table", help="Points of your own: a CSV or xlsx file with one column per parameter.")
+        Path | None, typer.Option("--table", help="Points of your own: a CSV or xlsx file with one column per parameter or path.")
     ] = None,
     points: Annotated[int, typer.Option(min=1, max=MOST_POINTS, help="Maximum number of points.")] = 300,
     runs: Annotated[
-        int, typer.Option(min=1, max=100_000, help="Runs per scenario at each point, with the same seeds everywhere.")
-    ] = 10,
+        int | None,
+        typer.Option(min=1, max=100_000, help="Runs per scenario at each point, on the same seeds: 10, or 300 with lists."),
+    ] = None,
     seed: Annotated[int, typer.Option(min=0, max=2**32, help="Seed of the first run, and of the design.")] = 1,
     until: Annotated[str | None, typer.Option(metavar="DATE", help="Last day to simulate, YYYY-MM-DD.")] = None,
     outcome: Annotated[
@@ -75,15 +79,12 @@ def command(
     cluster: ClusterOption = None,
     agents: AgentsOption = None,
 ) -> int:
-    """Run scenarios over a range of model parameter values and report which parameters affect the outcomes.
+    """Run scenarios over parameter values or designs of the treaty, and report which matter and which protect best.
 
     Every point and scenario uses the same seeds, and a parameter is named only if it stands out from dummy parameters. The same
     command resumes an interrupted sweep. The folder receives runs.parquet (one row per run), points.parquet and sweep.json.
     """
-    from sim.cli.batch_screen import Screen
-    from sim.experiments.drivers.default_folders import make_room_for_sweep
-    from sim.experiments.drivers.sweeps import SweepRequest, plan_sweep, run_sweep, sweep_outcomes
-    from sim.experiments.sweep.results import as_values
+    from sim.experiments.drivers.sweeps import SweepRequest, sweep_outcomes
 
     if list_outcomes:
         print_outcomes(sweep_outcomes(worlds, overrides or (), until), as_json)
@@ -102,22 +103,43 @@ def command(
         crises=crises.value,
         agents=agents,
     )
-    screen, way = Screen(quiet), ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
-    planned, folder = plan_sweep(request, screen), out or Path("sweep")
-    if way.makes_room(out):
-        make_room_for_sweep(folder, planned.plan, screen, fresh)
-    findings = run_sweep(planned, folder, screen, way)
-    if findings is not None and as_json:
-        write_json(as_values(findings.influences, findings.differences) | {"cautions": findings.cautions}, indent=2)
-    elif findings is not None and not quiet:
-        print_sweep(findings)
+    way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
+    sweep_and_print(request, out or Path("sweep"), way, makes_room=way.makes_room(out), quiet=quiet, as_json=as_json)
     return DONE
 
 
-def print_sweep(findings: "SweepFindings") -> None:
-    """Print a sweep's tables and cautions, and where its files are."""
+def sweep_and_print(
+    request: "SweepRequest", folder: Path, way: ExecutionOptions, *, makes_room: bool, quiet: bool, as_json: bool
+) -> None:
+    """Run a sweep into a folder, and print its findings."""
+    from sim.cli.batch_answers import write_page
+    from sim.cli.batch_screen import Screen
+    from sim.experiments.drivers.default_folders import make_room_for_sweep
+    from sim.experiments.drivers.sweeps import plan_sweep, run_sweep
+    from sim.experiments.sweep.results import as_values
+
+    screen = Screen(quiet)
+    planned = plan_sweep(request, screen)
+    if makes_room:
+        make_room_for_sweep(folder, planned.plan, screen, way.fresh)
+    if (findings := run_sweep(planned, folder, screen, way)) is None:
+        return
+    page = write_page(folder) if findings.grid else None
+    if as_json:
+        values = {"grid": asdict(findings.grid)} if findings.grid else as_values(findings.influences, findings.differences)
+        write_json(values | {"cautions": findings.cautions}, indent=2)
+    elif not quiet:
+        print_sweep(findings, page)
+
+
+def print_sweep(findings: "SweepFindings", page: Path | None) -> None:
+    """Print a grid's answer; or a sweep's tables and cautions, and where its files are."""
+    from sim.cli.batch_answers import print_grid
     from sim.cli.batch_screen import print_blocks
 
+    if findings.grid is not None:
+        print_grid(findings.grid, page)
+        return
     paper, folder = TableOutput(), findings.folder
     print_blocks(paper, findings.title, findings.blocks, note=findings.ranges)
     for caution in findings.cautions:

@@ -158,7 +158,8 @@ def sweep_command(card: Card, options: Card, worlds: Sequence[str], table: str |
     if card["design"] == "file":
         words += ["--table", str(table)]
     else:
-        words += [*_repeated("--vary", options["vary"]), "--design", card["design"], "--points", str(options["points"])]
+        words += _repeated("--vary", options["vary"])
+        words += [] if "grid" in options else ["--design", card["design"], "--points", str(options["points"])]
     words += ["--runs", str(card["runs_a_point"]), "--seed", str(card["first_seed"])]
     if card["until"] is not None:
         words += ["--until", date.fromordinal(card["until"]).isoformat()]

@@ -13,7 +13,7 @@ import polars as pl
 from sim.experiments.batch.assembly import Stopped, write_summary, years_table
 from sim.experiments.batch.background import Background
 from sim.experiments.batch.council.absent_events import absent_events
-from sim.experiments.batch.council.recorded_events import common_title, council_labels, recorded_wars, state_names
+from sim.experiments.batch.council.recorded_events import charter_labels, common_title, council_labels, recorded_wars, state_names
 from sim.experiments.batch.council.voting_rule import voting_sentence
 from sim.experiments.batch.data_dictionary import Column
 from sim.experiments.batch.errors import BatchError, Interrupted
@@ -30,10 +30,8 @@ from sim.experiments.batch.thread_pool import ChunkQueue, Worker, WorkerPool
 from sim.experiments.batch.worker import LocalWorker, RunResults, load_rules
 from sim.experiments.batch.yearly_totals import Tally
 from sim.rules.engine.compiling import compile_rules, is_compiled
-from sim.rules.vocab import kinds, law
 from sim.rules.world.uncertainty import PARAMETERS, RUNS_A_DRAW, draw_of, drawn_parameters, with_sampled_parameters
 from sim.scenario.build import Start
-from sim.scenario.models.name_index import ITS_OWN_RULES
 from sim.utils.atomic_files import FULL, write_atomically
 from sim.utils.user_code import AgentError
 
@@ -260,14 +258,7 @@ def labels_of(start: Start, measures: Sequence[MeasureSpec]) -> dict[str, Any]:
     """Return what a summary needs from the scenario, so that a later release can assemble the runs without loading it."""
     states, former_names = state_names(start)
     names = {"states": states, "events": {name: common_title(start, name) for name in start.names.events}}
-    world, focus = start.space.world, start.names.organisation(start.scenario.focus)
-    article = start.names.article(focus, law.ATTACK, int(world.now["last_day"][0]))
-    charter = {
-        "article": "" if article == ITS_OWN_RULES else article,
-        "ladder": [name for name, rung in zip(kinds.INSTRUMENTS, world.rungs["rung"][focus], strict=True) if rung > 0],
-        "rapid_force": start.scenario.organisations[start.scenario.focus].rapid_force or "",
-        "voting": voting_sentence(start),
-    }
+    world, charter = start.space.world, charter_labels(start) | {"voting": voting_sentence(start)}
     described: dict[str, Any] = {"focus": start.scenario.focus, "history": start.scenario.history, "charter": charter}
     described["first_day"] = date.fromordinal(int(world.now["day"][0])).isoformat()
     if (reference := start.scenario.reference) is not None and reference.until.toordinal() + 1 == world.now["day"][0]:

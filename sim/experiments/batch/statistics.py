@@ -173,6 +173,8 @@ STATISTICS: tuple[Statistic, ...] = (
     _count("rapid_force_relief", "its arrivals in a crisis without fighting", rapid_force_arrivals(is_fight=False)),
     _count("own_help", "arrivals of a patron's own troops, in any alliance", counts.own_help_arrivals),
     _count("help_bought", "wars in which a state paid for a patron's own troops", counts.help_bought),
+    _count("fights", "fights whose target appealed", counts.fights),
+    Statistic("days_to_deploy", "days", "mean", "days from a vote until half of its force is in a fight", counts.days_to_deploy),
     _count("fights_lost", "fights lost after an appeal", counts.fights_lost),
     Statistic("unit_cost", "million USD", "mean", "cost of keeping the assigned units", in_all("unit_cost")),
     Statistic(

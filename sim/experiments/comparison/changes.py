@@ -15,7 +15,7 @@ from sim.rules.world.parameters import PARAMETERS
 from sim.scenario.merging.crisis_defaults import derived_keys
 from sim.scenario.merging.levers import LEVER_EVENTS
 from sim.scenario.merging.state_mentions import mentions_in
-from sim.scenario.merging.voting import AMENDMENT
+from sim.scenario.merging.voting import AMENDMENT, CRISIS_MATTERS, amendments_in
 from sim.scenario.models.charters import Charter
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import RULERS, Leader
@@ -35,6 +35,7 @@ ANNOTATIONS = {"title", "plain_title", "presumes", "text", "narrative", "in_arti
 FOR_PLAYERS = {"briefing", "goals", "playable", "difficulty", "flag"}
 """The keys of a state that do not influence a run."""
 LONGEST_VALUE = 240
+Data = dict[str, Any]
 UNSET = "not set"
 KNOWN_PARAMETERS = {parameter.name: parameter for parameter in PARAMETERS}
 
@@ -65,6 +66,7 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     if old_events.pop(AMENDMENT, None) != new_events.pop(AMENDMENT, None):
         text = f"Voting rule in crises: from {_voting_rule(first)} to {_voting_rule(second)}"
         changes.append(Change(text, f"events.{AMENDMENT}"))
+    changes += _rule_from_founding(first, second, before, after, old_events, new_events)
     for lever, title in (("covers", "Troops allowed by the treaty"), ("force", "Rapid reaction force")):
         if old_events.pop(event := LEVER_EVENTS[lever], None) != new_events.pop(event, None):
             changes.append(Change(f"{title}: from {_lever(first, event)} to {_lever(second, event)}", f"events.{event}"))
@@ -85,6 +87,24 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
     if has_other_reference:  # thousands of computed numbers, which nobody wrote
         changes.append(Change("Living history is conditioned on another reference", "reference"))
     return changes
+
+
+def _rule_from_founding(first: Scenario, second: Scenario, before: Data, after: Data, *events: Data) -> list[Change]:
+    """Return one change for what `voting` does to a charter without a `start`, and take its parts out of the dumps."""
+    rules = [
+        {str(one.organisations[one.focus].charter.votes[matter].rule) for matter in CRISIS_MATTERS} for one in (first, second)
+    ]
+    if first.focus != second.focus or rules[0] == rules[1] or len(rules[0]) + len(rules[1]) > 2:
+        return []
+    for own, dump, of_events in zip(rules, (before, after), events, strict=True):
+        votes = [dump["organisations"][first.focus].setdefault("charter", {}).setdefault("votes", {})]
+        votes += [changes["votes"] for changes in amendments_in(of_events, first.focus) if "votes" in changes]
+        for table in votes:
+            for matter in CRISIS_MATTERS:
+                if isinstance(entry := table.setdefault(matter, {}), dict) and str(entry.get("rule")) in own:
+                    del entry["rule"]
+    text = f"Voting rule in crises: from {rules[0].pop()} to {rules[1].pop()}"
+    return [Change(text, f"organisations.{first.focus}.charter.votes")]
 
 
 def _edited_event(first: Scenario, second: Scenario, name: str, edits: list[tuple[tuple[str, ...], Any, Any]]) -> Change:

@@ -1,6 +1,7 @@
 """Write and read `consequences.json`: the titles, the change, its consequences and assumptions, and a typical pair of runs."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import asdict
 from datetime import date
 from functools import partial
 from pathlib import Path
@@ -12,6 +13,7 @@ from sim.experiments.batch.agent_records import agent_options
 from sim.experiments.batch.answers.markdown import with_answers
 from sim.experiments.batch.crisis_outcomes import shared_titles
 from sim.experiments.batch.files import write_error_message
+from sim.experiments.batch.layout import GRID_TABLE
 from sim.experiments.batch.measures import QUESTION
 from sim.experiments.batch.metadata_reader import read_json, read_run_metadata, read_summary
 from sim.experiments.batch.parquet import read_table
@@ -29,10 +31,14 @@ from sim.experiments.comparison.milestones import MOVED, Key, MilestoneReader
 from sim.experiments.comparison.outcome_names import A_QUESTION, CRISES, NamedOutcome
 from sim.experiments.comparison.pair_search import CONDITION
 from sim.experiments.comparison.paths import search_pair
+from sim.experiments.comparison.side_by_side import are_unrelated, changes_treaty, treaties_along_chain, worlds_side_by_side
 from sim.experiments.comparison.stored_milestones import StoredMilestones
 from sim.experiments.comparison.story.evidence import evidence, read_pair
 from sim.experiments.comparison.summary import comparison_summary
 from sim.experiments.comparison.tracing import Question, about_expression, about_milestone, trace
+from sim.experiments.formatting.tables import as_markdown
+from sim.experiments.grid.parts import Grid
+from sim.experiments.grid.table import interval_block, tidy_csv
 from sim.experiments.sweep.worker import PointSimulator
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.readings import AT_DAY, AT_END
@@ -67,6 +73,12 @@ def explain_comparison(
     Raises:
         BatchError: A batch is damaged, or a file cannot be written.
     """
+    runs = (read_summary(batches.folders[comparison["first"]]) or {})["seeds"]["runs"]
+    if are_unrelated(batches):  # no world is an edit of another, so there is nothing to trace
+        summaries = {name: read_summary(folder) or {} for name, folder in batches.folders.items()}
+        explanation = {"format": FORMAT, "first": comparison["first"], **labels_of(summaries), "others": {}}
+        grid = worlds_side_by_side(batches, runs)
+        return _saved(out, explanation, as_markdown([interval_block(grid)], grid.question), grid)
     explanation, (first, *others) = _described(batches), batches.folders
     shared = shared_titles([*batches.scenarios.values()])
     readers = {name: MilestoneReader(start, shared) for name, start in batches.scenarios.items()}
@@ -101,11 +113,20 @@ def explain_comparison(
             explanation["others"][name]["assumptions"] = [*checked]
     answers = comparison_answers(comparison, explanation, summaries_of(out, comparison))
     summary = with_answers(comparison_summary(comparison, all_findings(comparison, explanation)), answers)
-    for file, text in ((CONSEQUENCES_DATA, json_text(explanation)), (COMPARISON_TABLES, summary)):
-        try:
-            write_atomically(out / file, text.encode())
-        except OSError as error:
-            raise write_error_message(out / file, error) from None
+    is_treaty = any(changes_treaty(one["changes"]) for one in explanation["others"].values())
+    return _saved(out, explanation, summary, treaties_along_chain(batches, runs) if is_treaty else None)
+
+
+def _saved(out: Path, explanation: Data, summary: str, grid: Grid | None) -> Data:
+    """Write an explanation with its grid, and the comparison's summary. Return the former."""
+    explanation |= {"grid": asdict(grid)} if grid else {}
+    files = {CONSEQUENCES_DATA: json_text(explanation).encode(), COMPARISON_TABLES: summary.encode()}
+    try:
+        (out / GRID_TABLE).unlink(missing_ok=True)  # that of an earlier command would pass for this one's
+        for file, content in (files | ({GRID_TABLE: tidy_csv(grid)} if grid else {})).items():
+            write_atomically(out / file, content)
+    except OSError as error:
+        raise write_error_message(Path(error.filename or out), error) from None
     return explanation
 
 

@@ -27,6 +27,7 @@ from sim.experiments.comparison.outcome_names import (
     outcomes_of_scenario,
     unknown_outcome,
 )
+from sim.experiments.comparison.side_by_side import are_unrelated
 from sim.experiments.comparison.tables import divergence_data, divergence_sentence, effects_block, story_blocks
 from sim.experiments.drivers.agents import Agents, entries_of
 from sim.experiments.drivers.batches import PlannedBatch, connected, plan, run_batch, run_partition
@@ -35,6 +36,7 @@ from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.options import ExecutionOptions, OptionError, RunOptions, check_range, with_state_ids
 from sim.experiments.drivers.periods import aligning_overrides, period_warning
 from sim.experiments.drivers.shared_questions import with_shared_questions
+from sim.experiments.drivers.sweeps import SweepRequest
 from sim.experiments.formatting.tables import Block, as_markdown
 from sim.scenario.start import Start
 from sim.utils.atomic_files import write_atomically
@@ -90,8 +92,21 @@ class ComparisonRequest:
 def under_both_voting_rules(worlds: tuple[str, ...], overrides: tuple[str, ...]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     """Return the scenarios and overrides that compare one scenario under consensus with itself under a ballot."""
     if len(worlds) != 1:
-        raise OptionError("the voting rules are compared in one scenario: name only one", "--ballot")
+        raise OptionError("name one scenario, or sweep several with vary='voting=consensus,ballot'", "--ballot")
     return 2 * worlds, (*overrides, "A:voting=consensus", "B:voting=ballot")
+
+
+def worlds_by_voting_rules(request: ComparisonRequest) -> SweepRequest:
+    """Return the grid of some scenarios under consensus and under a ballot. Raises OptionError for options that it lacks."""
+    options, has_sides = request.options, any(entry.side for entry in entries_of(request.agents, with_sides=True))
+    is_plain = options == RunOptions(options.runs, options.seed, options.crises) and not (request.partings or request.factorial)
+    if not is_plain or has_sides or any(map(FOR_ONE.fullmatch, request.overrides)) or _finished_folders(request):
+        others = "--uncertain, --series, --from, --partings, --factorial, a letter or a folder of results"
+        raise OptionError(f"several scenarios cannot be compared under both rules with {others}: name only one", "--ballot")
+    return SweepRequest(
+        request.worlds, ("voting=consensus,ballot",), runs=options.runs, seed=options.seed, outcomes=request.outcomes,
+        overrides=request.overrides, crises=options.crises, agents=request.agents,
+    )  # fmt: skip
 
 
 class ComparisonResult(NamedTuple):
@@ -266,7 +281,8 @@ def finish_comparison(
 
     with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
         comparison = compare_folders(out, folders, derived, question, batches.unlike)
-        for warning in filter(None, (*(rules_warning(comparison, name) for name in folders), period_warning(folders))):
+        periods = "" if are_unrelated(batches) else period_warning(folders)
+        for warning in filter(None, (*(rules_warning(comparison, name) for name in folders), periods)):
             display.warn(f"warning: {warning}")
         for name in (STORIES_DATA, STORIES_TABLES):  # those of an earlier command would pass for this one's
             (out / name).unlink(missing_ok=True)
@@ -276,7 +292,7 @@ def finish_comparison(
         )
         blocks = [effects_block([*folders], worked)] if factorial else []
         result = ComparisonResult(folders, comparison, {}, {}, worked, blocks, [], explanation)
-        for name in others if starts and seeds else ():
+        for name in explanation["others"] if starts and seeds else ():
             divergences = result.divergences[name] = first_divergences(starts[first], starts[name], seeds, go_on)
             dates, examples = when(divergences), stories(starts[first], starts[name], divergences)
             result.partings[name] = divergence_data(first, name, dates, examples)

@@ -35,6 +35,7 @@ from sim.experiments.drivers.comparisons import finish_comparison
 from sim.experiments.drivers.display import Display
 from sim.experiments.drivers.options import ExecutionOptions
 from sim.experiments.drivers.sweeps import PlannedSweep, run_sweep
+from sim.experiments.sweep.cells import Source
 from sim.experiments.sweep.findings import plan_of
 from sim.experiments.sweep.runner import OPTIONS
 from sim.scenario.build import Start
@@ -141,7 +142,9 @@ class _Verification:
         starts = {world: self._with_agents(build_at_start(one, crises=options["crises"]), card) for world, one in loaded.items()}
         plan = replace(plan_of(card), worlds={world: start.digest for world, start in starts.items()})
         again = self._scratch / "sweeps" / packed.name
-        run_sweep(PlannedSweep(plan, starts, options), again, self._display, self._way)
+        targets = {world: one["target"] for world, one in options.get("grid", {}).items()}
+        sources = {world: Source(str(packed.worlds[world]), (), options["crises"], target) for world, target in targets.items()}
+        run_sweep(PlannedSweep(plan, starts, options, sources), again, self._display, self._way)
         work = f"{name}: {len(starts) * len(plan.points) * plan.runs:,} runs simulated again"
         self._conclude(work, differing_sweep_files(packed.folder, again), "its runs, points and findings")
 

@@ -22,6 +22,7 @@ from sim.experiments.comparison.answer import comparison_answers
 from sim.experiments.comparison.differences import MEMBER
 from sim.experiments.comparison.findings import chain_name
 from sim.experiments.drivers.comparisons import ComparisonResult
+from sim.experiments.grid.table import tidy_table
 from sim.experiments.pages.answer import Flags
 from sim.experiments.pages.report import notebook_frame, notebook_html
 from sim.experiments.sweep.findings import SweepFindings
@@ -197,6 +198,8 @@ class Swept:
     """
     cautions: Sequence[str] = ()
     """What limits the findings, such as too few points or seeds."""
+    table: pl.DataFrame = field(default_factory=pl.DataFrame)
+    """In a sweep over lists of values, which has no influences: the rows of `grid.csv`."""
 
 
 def comparison_of(result: ComparisonResult, owner: Any = None) -> Comparison:
@@ -291,6 +294,7 @@ def swept_of(result: SweepFindings) -> Swept:
         _frame(findings, {**NAMED, "parameter": pl.String, **INTERVAL, "noise_floor": pl.Float64, "clear": pl.Boolean}),
         _frame(differences, {**NAMED, **INTERVAL, "same_sign": pl.Float64, "differing": pl.Int64, "points": pl.Int64}),
         tuple(result.cautions),
+        pl.DataFrame() if result.grid is None else tidy_table(result.grid),
     )
 
 

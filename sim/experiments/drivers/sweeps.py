@@ -1,7 +1,7 @@
 """A sweep from request to result folder."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -10,10 +10,11 @@ import numpy as np
 from sim.experiments.batch.crisis_outcomes import crisis_outcomes
 from sim.experiments.batch.earlier_results import moved_notice
 from sim.experiments.batch.limits import MOST_POINTS
-from sim.experiments.batch.measures import QUESTION
+from sim.experiments.batch.measures import ENDING, QUESTION
 from sim.experiments.batch.request import FORMAT, json_text
 from sim.experiments.batch.result_folders.claims import RESULTS
 from sim.experiments.batch.scenario_copy import flat_scenario
+from sim.experiments.batch.statistics import STATISTICS
 from sim.experiments.comparison.outcome_names import NamedOutcome, by_name, outcomes_of_scenario, unknown_outcome, unlike
 from sim.experiments.drivers.agents import Agents, with_agents
 from sim.experiments.drivers.batches import connected
@@ -30,18 +31,27 @@ from sim.experiments.drivers.options import (
     with_state_ids,
 )
 from sim.experiments.drivers.shared_questions import with_shared_questions
+from sim.experiments.grid.answer import ASSUMED
+from sim.experiments.grid.designs import AS_IT_IS
+from sim.experiments.grid.parts import SHARE, describe_world
 from sim.experiments.sweep import designs
+from sim.experiments.sweep.cells import Source, crossed, is_listed, require_few_cells, settings_at
 from sim.experiments.sweep.design_table import read_design
 from sim.experiments.sweep.factors import Factor, parse_factors, scenario_ranges
 from sim.experiments.sweep.findings import SweepFindings, analyse_sweep
 from sim.experiments.sweep.runner import OPTIONS, Sweep, SweepPlan
+from sim.rules.world.uncertainty import VALUE
 from sim.scenario.build import Start
+from sim.scenario.errors import ScenarioError
 from sim.scenario.load import LoadedScenario, load_for_runs
-from sim.scenario.models.schema import Scenario
 from sim.scenario.own_entries import own_entries
 from sim.scenario.record.late_start import build_at_start
 from sim.scenario.treatment import sentence_of
 from sim.utils.own_files import write_output
+
+RUNS_A_POINT, RUNS_A_CELL = 10, 300
+TRIED_CELLS = 3
+"""If so many cells in a row cannot be built, the fault is taken to be in all of them."""
 
 
 @dataclass(frozen=True)
@@ -53,7 +63,8 @@ class SweepRequest:
     design: str = "lhs"
     table: Path | None = None
     points: int = 300
-    runs: int = 10
+    runs: int | None = None
+    """By default `RUNS_A_POINT`, or in a grid `RUNS_A_CELL`."""
     seed: int = 1
     until: str | None = None
     outcomes: tuple[str, ...] = ()
@@ -68,7 +79,7 @@ class SweepRequest:
             raise OptionError("specify what to vary, or give a table of points", "--vary")
         check_choice(self.design, designs.DESIGNS, "--design")
         check_range(self.points, 1, MOST_POINTS, "--points")
-        RunOptions(self.runs, self.seed, self.crises)  # validates them
+        RunOptions(RUNS_A_POINT if self.runs is None else self.runs, self.seed, self.crises)  # validates them
 
 
 class PlannedSweep(NamedTuple):
@@ -78,6 +89,7 @@ class PlannedSweep(NamedTuple):
     starts: Mapping[str, Start]
     options: Mapping[str, Any]
     """The contents of `sweep-options.json`."""
+    sources: Mapping[str, Source] | None = None
 
 
 def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
@@ -89,9 +101,10 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         OSError: The table cannot be read.
     """
     loaded = _loaded(request.worlds, request.overrides)
-    factors, values = _design(request, [one.scenario for one in loaded], display)
+    factors, values = _design(request, loaded, display)
+    is_grid = any(map(is_listed, request.vary)) or any(factor.levels for factor in factors)
     for override in request.overrides:
-        if any(override.partition("=")[0].strip() == f"parameters.{factor.name}" for factor in factors):
+        if any(override.partition("=")[0].strip() in (factor.name, f"parameters.{factor.name}") for factor in factors):
             raise OptionError(f"{override} would have no effect, because the sweep varies that parameter: leave out one", "--set")
     starts, texts, records = {}, {}, ()
     for one in loaded:
@@ -110,18 +123,47 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
         raise OptionError(unknown_outcome(name, known, starts.values(), "sweep"), "--outcome")
     described = [one for one in known.values() if one.is_listed or one.name in request.outcomes]
     titles = {one.name: one.title for one in described}
-    design, digests = "file" if request.table else request.design, {name: start.digest for name, start in starts.items()}
+    design = "file" if request.table else "grid" if is_grid else request.design
+    digests = {name: start.digest for name, start in starts.items()}
     files = [Path(world).name or world for world in request.worlds]  # their folders may name the user
-    options = {"format": FORMAT, "worlds": files, "table": request.table and request.table.name, "titles": titles}
+    options: dict[str, Any] = {"format": FORMAT, "worlds": files, "table": request.table and request.table.name, "titles": titles}
     options |= {name: getattr(request, name) for name in ("vary", "points", "outcomes", "overrides", "crises")}
     options["given"] = {one.name: one.given for one in described if one.given}
     options |= {"own": sorted({QUESTION + name for one in loaded for name in own_entries(one).get("questions", ())})}
     options |= {"warnings": [*dict.fromkeys(sentence_of(warning) for one in loaded for warning in one.warnings)]}
     stored = {name: [*outcomes_of_scenario(start, last)] for name, start in starts.items()}
     options |= {"unlike": {name: sorted(unlike(next(iter(stored.values())), own)) for name, own in stored.items()}}
-    return PlannedSweep(
-        SweepPlan(digests, design, tuple(factors), values, request.runs, request.seed, last, texts, records), starts, options
-    )
+    runs = request.runs or (RUNS_A_CELL if is_grid else RUNS_A_POINT)
+    plan = SweepPlan(digests, design, tuple(factors), values, runs, request.seed, last, texts, records)
+    if not is_grid:
+        return PlannedSweep(plan, starts, options)
+    worlds, sources = {}, {}
+    for (name, start), one, given in zip(starts.items(), loaded, request.worlds, strict=True):
+        worlds[name] = describe_world(name, start, own_entries(one).get("events", []) * (request.crises != "drawn"), last)
+        sources[name] = Source(given, one.overrides, request.crises, worlds[name].target)
+    first = next(iter(starts))
+    _require_a_cell(plan, sources[first], starts[first])
+    options |= {"grid": {name: asdict(world) for name, world in worlds.items()}}
+    units = {one.name: one.unit for one in crisis_outcomes([*starts.values()]).values()}
+    units |= {one.name: SHARE if one.sort == SHARE else "" for one in STATISTICS}
+    is_truth = {name: name.startswith((QUESTION, f"{ENDING}_", "member_")) for name in request.outcomes}
+    options["units"] = {name: units.get(name, SHARE * is_truth[name]) for name in request.outcomes}
+    options["sizes"] = {name: float(starts[first].setting.parameters[name][VALUE]) for _, name, _ in ASSUMED.values()}
+    return PlannedSweep(plan, starts, options, sources)
+
+
+def _require_a_cell(plan: SweepPlan, source: Source, start: Start) -> None:
+    """Raise ScenarioError if none of the first changed cells can be built, as when a path is misspelt."""
+    cells = dict.fromkeys(settings_at(plan.factors, point) for point in plan.points)
+    changed, errors = [cell for cell in cells if any(value != AS_IT_IS for _, value in cell)][:TRIED_CELLS], []
+    for settings in changed:
+        try:
+            source.loaded_with(settings, start)
+            return
+        except ScenarioError as error:
+            errors.append(error)
+    if errors:
+        raise errors[0]
 
 
 def sweep_outcomes(worlds: Sequence[str], overrides: Sequence[str], until: str | None) -> list[NamedOutcome]:
@@ -145,19 +187,26 @@ def _outcomes(starts: Sequence[Start], last: int | None) -> dict[str, NamedOutco
     return by_name(stored, crisis_outcomes(starts, last).values())
 
 
-def _design(request: SweepRequest, scenarios: Sequence[Scenario], display: Display) -> tuple[list[Factor], np.ndarray]:
+def _design(request: SweepRequest, loaded: Sequence[LoadedScenario], display: Display) -> tuple[list[Factor], np.ndarray]:
+    ranges, is_grid = scenario_ranges(one.scenario for one in loaded), any(map(is_listed, request.vary))
     try:
         if request.table is not None:
-            return read_design(request.table, display.warn)
-        factors = parse_factors(request.vary, scenario_ranges(scenarios))
-        return factors, designs.points(request.design, factors, request.points, request.seed)
+            factors, points = read_design(request.table, display.warn)
+        elif is_grid:
+            factors, points = crossed(request.vary, ranges, all("events" in own_entries(one) for one in loaded))
+        else:
+            factors = parse_factors(request.vary, ranges)
+            points = designs.points(request.design, factors, request.points, request.seed)
+        if is_grid or any(factor.levels for factor in factors):
+            require_few_cells(len(loaded) * len(points))
+        return factors, points
     except ValueError as error:
         raise OptionError(str(error), "--vary" if request.table is None else "--table") from None
 
 
 def open_sweep(planned: PlannedSweep, folder: Path, display: Display, fresh: bool) -> Sweep:
     """Claim a folder for a sweep and write everything but its runs. Raises BatchError if it holds other results."""
-    sweep = Sweep(planned.plan, {name: lambda start=start: start for name, start in planned.starts.items()}, folder)
+    sweep = Sweep(planned.plan, planned.starts, folder, planned.sources)
     sweep.open(fresh)
     if sweep.earlier is not None:
         display.warn(moved_notice(folder, sweep.earlier))

@@ -24,6 +24,10 @@ LOOK = {
     "line": 'fill="none" stroke="#1f5f8b" stroke-width="2"',
     "clear": 'stroke="#1f5f8b" stroke-width="2.5" fill="#1f5f8b"',
     "unclear": 'stroke="#5c666d" stroke-width="1.5" fill="#ffffff"',
+    "unbeaten": 'stroke="#1f5f8b" fill="#1f5f8b"',
+    "beaten": 'stroke="#8894a3" fill="#8894a3"',
+    "unchanged": 'stroke="#d9a520" fill="#d9a520"',
+    "frontier": 'fill="none" stroke="#1f5f8b" stroke-dasharray="4 4"',
 }
 """SVG attributes that replace the page's CSS classes in a standalone file."""
 SCALE = 4

@@ -24,16 +24,18 @@ from sim.experiments.comparison.answer import comparison_answers, summaries_of
 from sim.experiments.comparison.batch_answer import answer_of
 from sim.experiments.comparison.batch_places import folder_at
 from sim.experiments.comparison.differences import COMPARISON_DATA
-from sim.experiments.comparison.explanation import read_explanation
+from sim.experiments.comparison.explanation import CONSEQUENCES_DATA, read_explanation
 from sim.experiments.comparison.findings import scenario_title
 from sim.experiments.comparison.story.translated import wording_for
 from sim.experiments.formatting.reliability_plot import drawing
 from sim.experiments.formatting.tables import Block
+from sim.experiments.grid.parts import stored_grid
 from sim.experiments.pages.answer import Flags, banner, pictures
 from sim.experiments.pages.batch import batch_details, batch_page, membership_charts, next_steps, yearly_charts
 from sim.experiments.pages.comparison import comparison_figures, comparison_sections, comparison_title
 from sim.experiments.pages.document import document, folded, font_style, reproduction, table
 from sim.experiments.pages.front_exports import front_maps, front_tables
+from sim.experiments.pages.grid import chain_section, grid_drawings, grid_page
 from sim.experiments.pages.hindcast import KEPT as HINDCAST
 from sim.experiments.pages.hindcast import panels_of
 from sim.experiments.pages.sweep import sweep_drawings, sweep_sections
@@ -54,6 +56,8 @@ def page(folder: Path, language: str = "en") -> str:
     """
     comparison, swept, tried = read_json(folder / COMPARISON_DATA), read_json(folder / SWEPT), read_json(folder / HINDCAST)
     forecasts, asked = ([], []) if tried is None else (_hindcast(tried), [without_folders(tried["command"])])
+    if grid := stored_grid(swept, folder / SWEPT):
+        return grid_page(grid, [*forecasts, _reproduction(folder, {}, [""], asked)])
     if swept is not None:
         return document(swept["title"], [*sweep_sections(folder, table), *forecasts, _reproduction(folder, {}, [""], asked)])
     if comparison is not None:
@@ -73,17 +77,21 @@ def _comparison_page(
     names, sweeps, summaries = worlds_in(comparison), _sweeps_below(folder), summaries_of(folder, comparison)
     cards = {name: found for name in names if (found := read_run_metadata(folder / name)) is not None}
     explanation, flags = read_explanation(folder, names), Flags(summaries.values())
-    batches = [folder_at(folder, comparison.get("folders", {}).get(name, name)) for name in reversed(names)]
-    answers = comparison_answers(comparison, explanation, summaries, wording_for(language, batches))
-    parts = [banner(answer, "h2") * (len(answers) > 1) + pictures(answer, flags) for answer in answers]
-    parts.append(next_steps([*_typical_runs(folder, explanation, cards)]))
-    parts += comparison_sections(comparison, explanation, read_json(folder / STORIES_DATA) or {}, table)
-    parts += [part for name in sweeps for part in sweep_sections(folder / name, table)]
+    details = [part for name in sweeps for part in sweep_sections(folder / name, table)]
     for name, summary in summaries.items():
         own = batch_answer(summary)
         content = [banner(own, "h2"), pictures(own, flags), *batch_details(summary)]
-        parts.append(folded(f"{scenario_title(explanation, name)}: the scenario on its own", "".join(content)))
-    parts += [*forecasts, _reproduction(folder, cards, sweeps, asked, comparison)]
+        details.append(folded(f"{scenario_title(explanation, name)}: the scenario on its own", "".join(content)))
+    details += [*forecasts, _reproduction(folder, cards, sweeps, asked, comparison)]
+    grid = stored_grid(explanation, folder / CONSEQUENCES_DATA)
+    if grid and not explanation["others"]:
+        return grid_page(grid, details, flags.style())
+    batches = [folder_at(folder, comparison.get("folders", {}).get(name, name)) for name in reversed(names)]
+    answers = comparison_answers(comparison, explanation, summaries, wording_for(language, batches))
+    parts = [chain_section(grid)] if grid else []
+    parts += [banner(answer, "h2") * (len(answers) > 1) + pictures(answer, flags) for answer in answers]
+    parts.append(next_steps([*_typical_runs(folder, explanation, cards)]))
+    parts += [*comparison_sections(comparison, explanation, read_json(folder / STORIES_DATA) or {}, table), *details]
     return document(
         comparison_title(comparison, explanation),
         parts,
@@ -160,6 +168,8 @@ def drawings_of(folder: Path) -> dict[str, str]:
     """Return every chart of a folder's results by file stem. Raises BatchError as `page` does."""
     comparison, summary, tried = read_json(folder / COMPARISON_DATA), read_summary(folder), read_json(folder / HINDCAST)
     forecasts = {} if tried is None else _forecasts(tried)
+    if grid := stored_grid(read_json(folder / SWEPT), folder / SWEPT):
+        return grid_drawings(grid) | forecasts
     if (folder / SWEPT).is_file():
         return sweep_drawings(folder) | forecasts
     if comparison is None:
@@ -167,7 +177,10 @@ def drawings_of(folder: Path) -> dict[str, str]:
             raise BatchError(NOTHING.format(folder))
         return forecasts if summary is None else _charts(summary) | forecasts
     batches = {name: one for name in worlds_in(comparison) if (one := read_summary(folder / name)) is not None}
-    found = forecasts | comparison_figures(comparison, read_explanation(folder, worlds_in(comparison)))
+    explanation = read_explanation(folder, worlds_in(comparison))
+    grid = stored_grid(explanation, folder / CONSEQUENCES_DATA)
+    found = forecasts | (comparison_figures(comparison, explanation) if explanation["others"] else {})
+    found |= grid_drawings(grid) if grid else {}
     for name, one in batches.items():
         for figure, drawn in _charts(one).items():
             found[f"{name.replace('/', '-')}-{figure}"] = drawn

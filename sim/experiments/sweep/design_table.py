@@ -6,19 +6,21 @@ from pathlib import Path
 import numpy as np
 
 from sim.experiments.batch.limits import MOST_POINTS
-from sim.experiments.sweep.factors import Factor, parse_factors
+from sim.experiments.grid.designs import AS_IT_IS, USUAL_DESIGNS
+from sim.experiments.sweep.factors import Factor, is_scenario_path, parse_factors
 from sim.rules.world.parameters import PARAMETERS
 from sim.utils.tables.cells import Unclear, decimal_mark, is_nothing, number
 from sim.utils.tables.reader import read_table
 from sim.utils.tables.table import Table, TooManyRows
 
 MAX_TABLE_BYTES = 100_000_000
+LEVER_KEYS = ("force_men", "force_readiness", "force_station")
 LABELS = ("id", "x", "row", "point", "run", "index", "unnamed_0", "name", "label")
 """Headings of columns that label the points. Any other column of numbers is probably a misspelt parameter."""
 
 
 def read_design(path: Path, notify: Callable[[str], None] | None = None) -> tuple[list[Factor], np.ndarray]:
-    """Read a table with one column per parameter and one row per point.
+    """Read a table with one row per point, and one column per parameter or other path of a scenario.
 
     Args:
         path: A text table or a workbook.
@@ -35,27 +37,34 @@ def read_design(path: Path, notify: Callable[[str], None] | None = None) -> tupl
     try:
         table = read_table(
             path,
-            names,
+            [*names, *USUAL_DESIGNS, *LEVER_KEYS],
             example="vote_habit (`article4 show rules --numbers` lists them)",
             max_rows=MOST_POINTS,
             max_bytes=MAX_TABLE_BYTES,
         )
     except TooManyRows:
         raise ValueError(f"{path} has more than {MOST_POINTS:,} points: split it into several sweeps") from None
-    factors = []
+    factors, values = [], []
     for column, heading in table.columns.items():
         if any(sign in heading for sign in "*?="):
             raise table.error(None, column, "a heading must be a single parameter name", "remove the * or the range")
-        if column in names or (column not in LABELS and any(_has_digits(row.cells[column]) for row in table)):
+        name = column.replace("_", ".") if column in (*USUAL_DESIGNS, *LEVER_KEYS) else heading.strip()
+        if column in USUAL_DESIGNS or ("." in name and is_scenario_path(name)):
+            texts = [row.cells[column] or AS_IT_IS for row in table]
+            levels = {text: index for index, text in enumerate(dict.fromkeys(texts))}
+            table.used.add(column)
+            factors.append(Factor(name, 0.0, len(levels) - 1.0, tuple(levels)))
+            values.append([float(levels[text]) for text in texts])
+        elif column in names or (column not in LABELS and any(_has_digits(row.cells[column]) for row in table)):
             try:
                 factors += parse_factors([column])
             except ValueError as error:
                 raise table.error(None, column, str(error), "correct the heading or delete the column") from None
-    values = np.array([_values(table, factor) for factor in factors]).T
+            values.append(_values(table, factors[-1]))
     if notify:
         for line in table.report():
             notify(line)
-    return factors, values
+    return factors, np.array(values).T
 
 
 def _has_digits(cell: str) -> bool:

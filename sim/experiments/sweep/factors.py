@@ -23,16 +23,22 @@ INTEGERS = frozenset(
 
 
 class Factor(NamedTuple):
-    """A parameter of the rules and the range within which it is varied."""
+    """A parameter and its range; or another path of a scenario, whose values are the indices of its `levels`."""
 
     name: str
     low: float
     high: float
+    levels: tuple[str, ...] = ()
 
     @property
     def is_integer(self) -> bool:
         """Whether designs give the parameter integer values only."""
         return self.name in INTEGERS
+
+
+def is_scenario_path(name: str) -> bool:
+    """Return whether a name is a path that `--set` takes, and not that of a parameter."""
+    return name.partition(".")[0] in {one.alias or key for key, one in Scenario.model_fields.items()} - {"parameters"}
 
 
 def scenario_ranges(scenarios: Iterable[Scenario]) -> dict[str, tuple[float, float]]:

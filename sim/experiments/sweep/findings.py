@@ -1,6 +1,7 @@
 """Analyse a finished sweep from its folder alone, and write `findings.json`."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -9,13 +10,17 @@ import polars as pl
 
 from sim.experiments.batch.agent_records import stored_agents
 from sim.experiments.batch.commands import sweep_command, without_folders
+from sim.experiments.batch.layout import GRID_TABLE
 from sim.experiments.batch.metadata_reader import damaged, read_json
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.request import FORMAT, json_text
 from sim.experiments.batch.result_folders.claims import replacing_results
 from sim.experiments.formatting.tables import Block
+from sim.experiments.grid.parts import Grid
+from sim.experiments.grid.table import interval_block, tidy_csv
 from sim.experiments.sweep.designs import ONE_AT_A_TIME
 from sim.experiments.sweep.factors import Factor
+from sim.experiments.sweep.grid_findings import grid_of_sweep
 from sim.experiments.sweep.rank_correlation import points_needed
 from sim.experiments.sweep.results import (
     OutcomeInfluences,
@@ -54,6 +59,8 @@ class SweepFindings(NamedTuple):
     """What limits the findings."""
     ranges: str
     """A sentence with the range of each parameter."""
+    grid: Grid | None = None
+    """The answer of a sweep over lists of values, which has no influences."""
 
 
 def read_sweep_metadata(folder: Path) -> dict[str, Any]:
@@ -68,7 +75,7 @@ def read_sweep_metadata(folder: Path) -> dict[str, Any]:
 
 def plan_of(card: Mapping[str, Any]) -> SweepPlan:
     """Return the plan that `sweep.json` describes, without the texts of its scenarios."""
-    factors = tuple(Factor(one["name"], one["low"], one["high"]) for one in card["factors"])
+    factors = tuple(Factor(one["name"], one["low"], one["high"], tuple(one.get("levels", ()))) for one in card["factors"])
     values = np.array(card["values"], np.float64)
     runs = card["runs_a_point"], card["first_seed"], card["until"]
     return SweepPlan(card["worlds"], card["design"], factors, values, *runs, agents=stored_agents(card))
@@ -84,6 +91,8 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     card, options, table = read_sweep_metadata(folder), read_json(folder / OPTIONS), folder / RUNS
     if options is None:
         raise damaged(folder / OPTIONS)
+    if "grid" in options:
+        return _analyse_grid(folder, card, options)
     plan, columns = plan_of(card), outcomes(table, options["outcomes"], options.get("own", ()))
     moved, between = findings(table, [*plan.worlds], plan.design, plan.factors, plan.points, columns)
     between = [one for one in between if one.outcome not in map(outcome_name, options.get("unlike", {}).get(one.world, ()))]
@@ -103,6 +112,17 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     with replacing_results(folder, [SWEPT]):
         write_atomically(folder / SWEPT, json_text(data).encode())
     return SweepFindings(folder, title, moved, between, blocks, cautions, _ranges_sentence(plan))
+
+
+def _analyse_grid(folder: Path, card: Mapping[str, Any], options: Mapping[str, Any]) -> SweepFindings:
+    grid = grid_of_sweep(folder, plan_of(card), card, options)
+    blocks, cautions = [interval_block(grid)], [*options["warnings"], *grid.failures()]
+    command = without_folders(sweep_command(card, options, options["worlds"], options["table"]))
+    data = {"format": FORMAT, "title": grid.question, "command": command, "blocks": [blocks[0]._asdict()], "cautions": cautions}
+    with replacing_results(folder, [GRID_TABLE, SWEPT]):
+        write_atomically(folder / GRID_TABLE, tidy_csv(grid))
+        write_atomically(folder / SWEPT, json_text(data | {"grid": asdict(grid)}).encode())
+    return SweepFindings(folder, grid.question, [], [], blocks, cautions, "", grid)
 
 
 def _ranges_sentence(plan: SweepPlan) -> str:

@@ -12,6 +12,7 @@ import threading
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass, field
+from functools import cached_property, lru_cache
 from io import BytesIO
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -21,11 +22,11 @@ import polars as pl
 
 from sim import __version__
 from sim.experiments.batch.agent_records import Record, agent_options, as_field
-from sim.experiments.batch.crisis_outcomes import crisis_outcomes
+from sim.experiments.batch.crisis_outcomes import CrisisOutcome, crisis_outcomes
 from sim.experiments.batch.earlier_results import is_other_program
 from sim.experiments.batch.errors import BatchError, Interrupted
 from sim.experiments.batch.files import open_sink, write_error_message
-from sim.experiments.batch.layout import EARLIER, OWN_POINTS, SCENARIO_COPY, SWEEP_CARD, SWEEP_OPTIONS
+from sim.experiments.batch.layout import EARLIER, GRID_TABLE, OWN_POINTS, SCENARIO_COPY, SWEEP_CARD, SWEEP_OPTIONS
 from sim.experiments.batch.metadata_reader import check_format
 from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.remote import Workers, call_remotely, identity
@@ -40,17 +41,23 @@ from sim.experiments.batch.result_folders.claims import (
 from sim.experiments.batch.result_folders.kinds import SWEEP, SWEEP_FINDINGS
 from sim.experiments.batch.result_folders.request_differences import plain_differences
 from sim.experiments.batch.scenario_copy import write_copy
+from sim.experiments.grid.designs import is_of_treaty
+from sim.experiments.sweep.cells import Settings, Source, refusal_chances, settings_at
 from sim.experiments.sweep.factors import Factor
-from sim.experiments.sweep.worker import Chunk, PointSimulator, simulate_remotely
+from sim.experiments.sweep.worker import Chunk, PointSimulator, failed_chunk, simulate_remotely
 from sim.rules.compiler.sources import rules_digest
 from sim.rules.world.rng import SCHEME
 from sim.scenario.build import Start
+from sim.scenario.errors import ScenarioError
+from sim.scenario.treatment import sentence_of
 from sim.utils.atomic_files import write_atomically
 from sim.utils.own_files import write_output
 from sim.utils.user_code import AgentError
 
 PIECE = 64
 """Runs per chunk: a fraction of a second of work, so that an interruption loses little."""
+KEPT_CELLS = 4
+"""The initial states that are kept. Points are simulated in order, so that memory does not grow with a grid."""
 CARD, RUNS, POINTS, PIECES = SWEEP_CARD, "runs.parquet", "points.parquet", ".pieces"
 SWEPT = SWEEP_FINDINGS
 """The file that holds a sweep's analysis."""
@@ -101,7 +108,7 @@ class SweepPlan:
             "rules": rules_digest(),
             "worlds": self.worlds,
             "design": self.design,
-            "factors": [factor._asdict() for factor in self.factors],
+            "factors": [{key: part for key, part in one._asdict().items() if part != ()} for one in self.factors],
             "points": len(self.points),
             "runs_a_point": self.runs,
             "first_seed": self.first_seed,
@@ -123,7 +130,7 @@ def _is_outdated(before: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
 
     try:
         return before.get("format", 1) <= FORMAT and command(before) == command(now) and is_other_program(before, now)
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         return False
 
 
@@ -131,10 +138,6 @@ def holds_other_sweep(folder: Path, plan: SweepPlan) -> bool:
     """Return whether a folder holds a different sweep, other than the same command under other rules."""
     before, card = SWEEP.read_marker(folder), json.loads(json_text(plan.card()))
     return before is not None and before != card and not _is_outdated(before, card)
-
-
-Beginning = Callable[[], Start]
-"""Returns the initial state of a scenario."""
 
 
 def join_runs(parts: Sequence[pl.LazyFrame], folder: Path) -> None:
@@ -146,12 +149,14 @@ def join_runs(parts: Sequence[pl.LazyFrame], folder: Path) -> None:
 class Sweep:
     """The execution of a plan into its result folder."""
 
-    def __init__(self, plan: SweepPlan, beginnings: dict[str, Beginning], folder: Path) -> None:
-        """Prepare the sweep without touching the disk."""
+    def __init__(
+        self, plan: SweepPlan, starts: Mapping[str, Start], folder: Path, sources: Mapping[str, Source] | None = None
+    ) -> None:
+        """Prepare the sweep without touching the disk. `sources` is needed if the plan varies more than parameters."""
         self._plan = plan
-        self._beginnings = beginnings
+        self._starts, self._sources = starts, sources or {}
         self._folder = folder
-        self._simulators: dict[str, PointSimulator] = {}
+        self._simulator = lru_cache(KEPT_CELLS)(self._new_simulator)
         self._building = threading.Lock()
         self.earlier: Path | None = None
         """Where `open` has put the results that the same sweep produced under other rules."""
@@ -192,7 +197,7 @@ class Sweep:
                 join_runs([scan_table(piece) for piece in pieces], self._folder)
             for piece in pieces:
                 piece.unlink()
-            names = (RUNS, POINTS, SWEPT, OPTIONS, *derived_files(self._folder), SCENARIO_COPY, CARD)
+            names = (RUNS, POINTS, SWEPT, OPTIONS, GRID_TABLE, *derived_files(self._folder), SCENARIO_COPY, CARD)
             self.earlier = move_to_earlier_results(self._folder, names)
         except OSError as error:
             raise write_error_message(self._folder, error) from None
@@ -217,8 +222,8 @@ class Sweep:
         self, jobs: int, go_on: Callable[[int, int], bool], points: range, workers: Workers | None = None
     ) -> list[Piece]:
         """Simulate and save the missing chunks of some points, and return all their chunks. Raises as `perform` does."""
-        size = max(1, PIECE // self._plan.runs)
-        worlds = range(len(self._beginnings))
+        size = 1 if any(factor.levels for factor in self._plan.factors) else max(1, PIECE // self._plan.runs)
+        worlds = range(len(self._starts))
         pieces = [Piece(world, first, min(first + size, points.stop)) for world in worlds for first in points[::size]]
         (self._folder / PIECES).mkdir(exist_ok=True)
         missing = [piece for piece in reversed(pieces) if not self._path(piece).exists()]
@@ -252,17 +257,15 @@ class Sweep:
 
     def _simulate(self, piece: Piece, workers: Workers | None) -> None:
         """Simulate a chunk, here or on the cluster, and save it."""
-        world = [*self._beginnings][piece.world]
-        names = tuple(factor.name for factor in self._plan.factors)
-        chunk = Chunk(world, piece.first, names, self._plan.points[piece.first : piece.end], self._plan.seeds())
-        with self._building:
-            if world not in self._simulators:
-                starts = {name: begin() for name, begin in self._beginnings.items()}
-                # All of them, so that another --outcome needs no new runs; and those of every scenario, so that a crisis
-                # which one lacks counts as not happening there.
-                derived = crisis_outcomes([*starts.values()], self._plan.until)
-                self._simulators[world] = PointSimulator.of(starts[world], self._plan.until, [*derived.values()])
-        simulator = self._simulators[world]
+        world, factors, points = [*self._starts][piece.world], self._plan.factors, self._plan.points[piece.first : piece.end]
+        places = [place for place, factor in enumerate(factors) if not factor.levels]
+        chunk = Chunk(world, piece.first, tuple(factors[place].name for place in places), points[:, places], self._plan.seeds())
+        try:
+            with self._building:
+                simulator = self._simulator(world, settings_at(factors, points[0]))
+        except ScenarioError as error:
+            write_atomically(self._path(piece), failed_chunk(chunk, sentence_of(error.faults[0])))
+            return
         if workers is None:
             content = simulator.simulate(chunk)
         else:
@@ -272,7 +275,20 @@ class Sweep:
                 raise AgentError(f"{error}\nthe finished points are saved in {self._folder}") from None
         write_atomically(self._path(piece), content)
 
+    @cached_property
+    def _derived(self) -> list[CrisisOutcome]:
+        """All outcomes, so that another --outcome needs no new runs. A crisis that one scenario lacks does not happen there."""
+        return [*crisis_outcomes([*self._starts.values()], self._plan.until).values()]
+
+    def _new_simulator(self, world: str, settings: Settings) -> PointSimulator:
+        unchanged = self._starts[world]
+        start = self._sources[world].start_with(settings, unchanged) if settings else unchanged
+        is_treaty = any(is_of_treaty(path) for path, _ in settings)
+        simulator = PointSimulator.of(start, self._plan.until, self._derived)
+        return simulator._replace(refusals=tuple(refusal_chances(unchanged, start).items())) if is_treaty else simulator
+
     def _points_table(self) -> pl.DataFrame:
         """Return the numbered points, with one column per factor."""
-        values = {factor.name: self._plan.points[:, place] for place, factor in enumerate(self._plan.factors)}
+        columns = zip(self._plan.factors, self._plan.points.T, strict=True)
+        values = {one.name: np.take(one.levels, column.astype(int)) if one.levels else column for one, column in columns}
         return pl.DataFrame({"point": np.arange(len(self._plan.points)), **values})

@@ -15,6 +15,7 @@ from sim.experiments.batch.crisis_outcomes import CrisisOutcome, per_run
 from sim.experiments.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures, scenario_questions
 from sim.experiments.batch.remote import require_same_version
 from sim.experiments.batch.worker import LocalWorker, RunResults
+from sim.experiments.grid.table import FAILURE, REFUSES
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.layout import Setting
 from sim.rules.world.uncertainty import VALUE
@@ -62,6 +63,8 @@ class PointSimulator(NamedTuple):
     opening: Opening
     measures: tuple[MeasureSpec, ...]
     derived: tuple[CrisisOutcome, ...]
+    refusals: tuple[tuple[str, float], ...] = ()
+    """Each member's chance of refusing this cell's design."""
 
     @classmethod
     def of(cls, start: Start, until: int | None, derived: Sequence[CrisisOutcome]) -> "PointSimulator":
@@ -90,20 +93,31 @@ class PointSimulator(NamedTuple):
         shared, parameters = self.opening.setting, self.opening.setting.parameters.copy()
         own = (parameters if name == "parameters" else table for name, table in zip(shared._fields, shared, strict=True))
         worker = LocalWorker(replace(self.opening, setting=Setting(*own)))
-        frames = []
+        frames, most = [], worker.most_runs()
         for point, values in enumerate(chunk.values, start=chunk.first_point):
             for name, value in zip(chunk.parameters, values, strict=True):
                 parameters[name][VALUE] = value
+            parts = np.array_split(chunk.seeds, -(-len(chunk.seeds) // most))
             try:
-                results = worker.live(chunk.seeds)
+                frame = pl.concat(self._table(worker.live(seeds)) for seeds in parts)
             except AgentError as error:
                 raise AgentError(f"{chunk.world}, point {point}: {error}") from error.__cause__
-            frame = self._table(results)
+            frame = frame.with_columns(pl.lit(chance).alias(REFUSES + state) for state, chance in self.refusals)
             stored = [name for name in frame.columns if name not in LEFT_OUT and not name.startswith("status_")]
             frames.append(frame.select(pl.lit(chunk.world).alias("world"), pl.lit(point, pl.Int64).alias("point"), *stored))
-        content = BytesIO()
-        pl.concat(frames).write_parquet(content)
-        return content.getvalue()
+        return _as_parquet(pl.concat(frames))
+
+
+def failed_chunk(chunk: Chunk, cause: str) -> bytes:
+    """Return the Parquet file of a cell that cannot be built: a failed run for each seed."""
+    columns = {"world": chunk.world, "point": np.int64(chunk.first_point), "seed": chunk.seeds, "faulted": True, FAILURE: cause}
+    return _as_parquet(pl.DataFrame(columns))
+
+
+def _as_parquet(frame: pl.DataFrame) -> bytes:
+    content = BytesIO()
+    frame.write_parquet(content)
+    return content.getvalue()
 
 
 def simulate_remotely(task: bytes, asked_by: Mapping[str, str]) -> bytes:

@@ -126,6 +126,11 @@ class Tables:
         states = set().union(*map(self.members, self.series))
         return float(np.mean([self.series[-1][f"{field}_{state}"] for state in states]))
 
+    def days_to_deploy(self):
+        fights = {row["crisis"] for row in self.crises if row["outcome"]}
+        forces = [row for row in self.forces if row["crisis"] in fights and row["half_strength"]]
+        return float(np.mean([(row["half_strength"] - row["decided"]).days for row in forces])) if forces else None
+
     def exits(self):
         rows, _ = Run(self.start, self.seed).finish()
         inside, count = self.start.space.world.seats["status"][self.start.names.organisation(self.start.scenario.focus)], 0
@@ -200,6 +205,8 @@ ANEW = {
     "rapid_force_served": lambda t: sum(
         bool(row["arrived"] and (row["instrument"] == "rapid_reaction_force" or row["rapid_force_troops"])) for row in t.forces
     ),
+    "fights": lambda t: sum(bool(row["outcome"] and row["appealed"]) for row in t.crises),
+    "days_to_deploy": lambda t: t.days_to_deploy(),
     "fights_lost": lambda t: sum(bool(row["lost"] and row["appealed"]) for row in t.crises),
     "rapid_force_fought": lambda t: sum(bool(row["rapid_force_arrived"] and row["outcome"]) for row in t.crises),
     "rapid_force_relief": lambda t: sum(bool(row["rapid_force_arrived"] and not row["outcome"]) for row in t.crises),

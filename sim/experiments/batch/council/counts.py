@@ -121,11 +121,28 @@ def rapid_force_arrivals(is_fight: bool | None = None) -> Count:
     return of
 
 
+def _is_fight_with_appeal(chunk: RunResults) -> np.ndarray:
+    return (chunk.crises["outcome"] >= 0) & (chunk.requests[:, chunk.focus] > 0)
+
+
+def fights(chunk: RunResults) -> np.ndarray:
+    """Count the fights whose target appealed to the organisation in focus."""
+    return np.bincount(crisis_runs(chunk)[_is_fight_with_appeal(chunk)], minlength=len(chunk.runs))
+
+
 def fights_lost(chunk: RunResults) -> np.ndarray:
-    """Count the fights that were lost by a state which had appealed to the organisation in focus."""
-    return np.bincount(
-        crisis_runs(chunk)[is_lost(chunk.crises) & (chunk.requests[:, chunk.focus] > 0)], minlength=len(chunk.runs)
-    )
+    """Count those of them that the target lost."""
+    return np.bincount(crisis_runs(chunk)[is_lost(chunk.crises) & _is_fight_with_appeal(chunk)], minlength=len(chunk.runs))
+
+
+def days_to_deploy(chunk: RunResults) -> np.ndarray:
+    """Return the mean days from the council's vote until half of its force was in a fight; NaN for a run in which none was."""
+    forces, runs = chunk.deployments[chunk.kept], np.nonzero(chunk.kept)[0]
+    is_fight = np.append(chunk.crises["outcome"] >= 0, False)[crisis_of_forces(chunk)]
+    chosen = is_fight & (forces["organisation"] == chunk.focus) & (forces["half_strength"] > 0)
+    days = (forces["half_strength"] - forces["decided"])[chosen]
+    total, count = (np.bincount(runs[chosen], weights, len(chunk.runs)) for weights in (days, None))
+    return np.where(count > 0, total / np.maximum(count, 1), np.nan)
 
 
 def own_help_arrivals(chunk: RunResults) -> np.ndarray:

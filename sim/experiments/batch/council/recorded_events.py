@@ -1,12 +1,14 @@
 """How a table of many runs refers to a scripted event, whose title and date may differ from run to run."""
 
 from datetime import date
+from typing import Any
 
 from sim.narration.event_labels import label_untitled_event
-from sim.rules.vocab import history
+from sim.rules.vocab import history, kinds, law
 from sim.scenario.build import Start
 from sim.scenario.models.effects import unconditional
 from sim.scenario.models.effects.states import Rename
+from sim.scenario.models.name_index import ITS_OWN_RULES
 
 
 def common_title(start: Start, event: str) -> str:
@@ -46,3 +48,14 @@ def council_labels(start: Start) -> dict[str, dict[str, object]]:
         days = {"": first} | {date.fromordinal(day).isoformat(): day for day in later}
         labels[name] = {"leader": entry.leading, "names": {since: start.names.called(index, day) for since, day in days.items()}}
     return labels
+
+
+def charter_labels(start: Start) -> dict[str, Any]:
+    """Return the article on collective defence of the organisation in focus, its measures, and the name of its rapid force."""
+    world, focus = start.space.world, start.names.organisation(start.scenario.focus)
+    article = start.names.article(focus, law.ATTACK, int(world.now["last_day"][0]))
+    return {
+        "article": "" if article == ITS_OWN_RULES else article,
+        "ladder": [name for name, rung in zip(kinds.INSTRUMENTS, world.rungs["rung"][focus], strict=True) if rung > 0],
+        "rapid_force": start.scenario.organisations[start.scenario.focus].rapid_force or "",
+    }

@@ -4,7 +4,7 @@ import json
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from sim.experiments.batch.layout import CARD, FILES, REQUEST, SCENARIO_COPY, SHARDS
+from sim.experiments.batch.layout import CARD, FILES, GRID_TABLE, REQUEST, SCENARIO_COPY, SHARDS
 from sim.experiments.batch.lock import hold_folder
 from sim.utils.input_files import note_input
 
@@ -30,7 +30,7 @@ class ResultKind(NamedTuple):
         for name in (self.marker, *([f"{SHARDS}/{REQUEST}"] if self.marker == CARD else [])):
             try:
                 content = json.loads((folder / name).read_bytes())
-            except (OSError, ValueError, RecursionError):
+            except OSError, ValueError, RecursionError:
                 continue
             if isinstance(content, dict) and (self.key in content or isinstance(content.get("format"), int)):
                 return content
@@ -43,13 +43,13 @@ class ResultKind(NamedTuple):
 
 BATCH = ResultKind("a batch", CARD, "seeds", (*(name for name in FILES if name != CARD), SCENARIO_COPY, SHARDS))
 COMPARISON = ResultKind(
-    "a comparison", "comparison.json", "others", ("consequences.json", "stories.json", "stories.md", "comparison.md")
+    "a comparison", "comparison.json", "others", ("consequences.json", "stories.json", "stories.md", "comparison.md", GRID_TABLE)
 )
 SWEEP = ResultKind(
     "a sweep",
     "sweep.json",
     "factors",
-    ("runs.parquet", "points.parquet", SWEEP_FINDINGS, "sweep-options.json", SCENARIO_COPY, ".pieces"),
+    ("runs.parquet", "points.parquet", SWEEP_FINDINGS, "sweep-options.json", GRID_TABLE, SCENARIO_COPY, ".pieces"),
 )
 BENCHMARK = ResultKind("a benchmark", "benchmark.json", "suite", ("games.jsonl", "summary.json", "saves"))
 CALIBRATION = ResultKind(

@@ -1,0 +1,201 @@
+"""Put a grid's rows into words: its question, its headline, where the designs differ, and what that rests on."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+
+import polars as pl
+
+from sim.experiments.batch.answers.words import counted
+from sim.experiments.batch.crisis_outcomes import PREFIX
+from sim.experiments.formatting.numbers import percentage
+from sim.experiments.grid.designs import is_of_treaty
+from sim.experiments.grid.estimates import CHAIN, LOST, MONEY, Sample, difference, measures_of
+from sim.experiments.grid.parts import SHARE, Cell, Grid, Measure, Row, World
+from sim.experiments.grid.table import CellRuns, row_of
+from sim.narration.names import sentence_case
+from sim.narration.phrases import with_article
+
+Group = tuple[str, str, Sequence[CellRuns]]
+"""A scenario's id, the words for its parameter values, and its cells."""
+LEAST_SHIFT = 0.03
+"""The smallest difference in a share of runs that is named as a reason."""
+LEAST_REFUSAL = 0.1
+ASSUMED = {
+    "members_end": ("The number of members", "treaty_obligations", "how much a member minds its obligations"),
+    "defence_adopted": ("The council's answer", "vote_abstain_band", "how readily a doubter abstains instead of voting no"),
+    LOST: ("The worth of the force", "standby_share", "how much of an ordinary army can leave at once"),
+}
+"""For a measure that differs, the assumed parameter that enters it most directly."""
+
+
+def build_grid(
+    worlds: Mapping[str, World],
+    groups: Sequence[Group],
+    runs: int,
+    asked: Mapping[Measure, str],
+    command_for: Callable[[str], str] | None = None,
+) -> Grid:
+    """Return the answer of a grid.
+
+    Args:
+        worlds: The scenarios by id.
+        groups: Its rows.
+        runs: The number of runs in each cell.
+        asked: The user's own measures, with their columns.
+        command_for: Returns the command that repeats the grid at half and at twice a parameter's value, or "".
+    """
+    measures = measures_of(worlds.values()) | {one.name: one for one in asked}
+    columns = {one.name: column for one, column in asked.items()}
+    rows = [row_of(worlds[world], sizes, cells, measures, columns) for world, sizes, cells in groups]
+    paths = {path for row in rows for cell in row.cells for path in cell.settings}
+    has_threats = all(world.threat for world in worlds.values())
+    is_pair = all(len(row.cells) == 2 for row in rows)
+    ranks = any(map(is_of_treaty, paths)) and len(rows[0].cells) > 1 and (has_threats or not is_pair)
+    if is_pair and not ranks:
+        rows = [replace(row, why=_why(worlds[row.world], row, group[2])) for row, group in zip(rows, groups, strict=True)]
+    sound = [row for row in rows if row.cells[row.reference].figures]
+    shown = [
+        name for name in dict.fromkeys((*columns, *CHAIN)) if any(name in cell.figures for row in rows for cell in row.cells)
+    ]
+    grid = Grid(_question(worlds, rows, runs), "", dict(worlds), measures, shown, sound, [], [], ranks)
+    headline = _best_design(grid) if ranks else _effect(grid) if is_pair else _extremes(grid)
+    notes, commands = ["Each scenario has its own crises, so compare within a row."] * (len(worlds) > 1 and bool(paths)), []
+    for subject, parameter, meaning in _assumed(grid, paths):
+        if command_for and (command := command_for(parameter)):
+            notes.append(f"{subject} rests on an assumed size: {meaning}. This tests half and twice that size:")
+            commands.append(command)
+            break
+    return replace(grid, headline=headline, rows=rows, notes=notes, commands=commands)
+
+
+def _question(worlds: Mapping[str, World], rows: Sequence[Row], runs: int) -> str:
+    paths, designs = {path for cell in rows[0].cells for path in cell.settings}, len(rows[0].cells)
+    noun = "voting rule" if paths == {"voting"} else "design"
+    subject = next(iter(worlds.values())).title if len(worlds) == 1 else counted(len(worlds), "scenario")
+    return f"{subject}{f' under {counted(designs, noun)}' if designs > 1 else ' side by side'}: {counted(runs, 'run')} of each"
+
+
+def _assumed(grid: Grid, paths: set[str]) -> Iterator[tuple[str, str, str]]:
+    """Yield the entries of `ASSUMED` whose measure differs clearly and whose lever is varied."""
+    levers = {LOST: any(path.startswith(("force", "units")) for path in paths), "defence_adopted": "voting" in paths}
+    for name in (LOST, "members_end", "defence_adopted") if any(map(is_of_treaty, paths)) else ():
+        figures = (cell.figures[name] for row in grid.rows for cell in row.cells if name in cell.figures)
+        if levers.get(name, True) and any(figure.direction for figure in figures):
+            yield ASSUMED[name]
+
+
+def _effect(grid: Grid) -> str:
+    """Return what the other of two designs does to the answer, the outcome and the members."""
+    rows = [row for row in grid.rows if row.cells[1 - row.reference].figures]
+    if not rows:
+        return "No two designs could be compared."
+    noun, article = "settings" if rows[0].sizes else "scenarios", grid.measures[CHAIN[0]].title.removesuffix(" is invoked")
+    article = article if article.startswith("Article") else article.lower()
+    clauses = {
+        "defence_adopted": (f"{article} is adopted more often", f"{article} is adopted less often", "adoption"),
+        "fights_lost": ("a larger share of fights is lost", "a smaller share of fights is lost", "the share of lost fights"),
+        "members_end": ("more members stay", "fewer members stay", "membership"),
+    }
+    changes, steady = [], []
+    for name, (more, less, subject) in clauses.items():
+        directions = [row.cells[1 - row.reference].figures[name].direction for row in rows if name in row.cells[0].figures]
+        for words, count in ((more, directions.count(1)), (less, directions.count(-1))):
+            changes += [words + (f" in {count} of {len(rows)} {noun}" if count < len(rows) else "")] * (count > 0)
+        steady += [subject] * (bool(directions) and not any(directions))
+    first, second = (rows[0].cells[place].design for place in (rows[0].reference, 1 - rows[0].reference))
+    opening = "Without the veto" if (first, second) == ("Consensus", "Ballot") else f"With “{second}” instead of “{first}”"
+    if not changes:
+        return f"{opening}, there is no clear change in {_listed(steady, 'or')}."
+    return f"{opening}, {_listed(changes)}." + f" There is no clear change in {_listed(steady, 'or')}." * bool(steady)
+
+
+def _extremes(grid: Grid) -> str:
+    """Return the range of adoption and of the force's use over the cells."""
+    sentences = []
+    for name in grid.shown[:1] if grid.shown[0] not in CHAIN else CHAIN[1:3]:
+        measure = grid.measures[name]
+        values = {
+            ", ".join(filter(None, (row.label * (len(grid.rows) > 1), cell.design))): figure.value
+            for row in grid.rows
+            for cell in row.cells
+            if (figure := cell.figures.get(name)) and figure.value is not None
+        }
+        title = grid.measures[CHAIN[0]].title.replace("invoked", "adopted") if name == CHAIN[1] else measure.title
+        unit = " % of runs" if measure.unit == SHARE else ""
+        ends = [f"{measure.level(values[label])}{unit} ({label})" for label in sorted(values, key=values.__getitem__)]
+        sentences += [f"{title}: from {ends[0]} to {ends[-1]}."] if ends else []
+    return " ".join(sentences)
+
+
+def ranked(row: Row) -> list[Cell]:
+    """Return a row's designs that have a share of losses and a cost, those that lose least first."""
+    cells = (cell for cell in row.cells if LOST in cell.figures and cell.figures[LOST].value is not None)
+    return sorted(cells, key=lambda cell: (cell.figures[LOST].value, cell.figures[MONEY].value))
+
+
+def _best_design(grid: Grid) -> str:
+    """Return which design protects best, and whether that differs among the rows."""
+    rows = [row for row in grid.rows if ranked(row)]
+    if not rows:
+        return "No fight follows an appeal in these runs, so no design protects better than another."
+    if len(rows) > 1:
+        shared = [place for place in range(len(rows[0].cells)) if all(row.cells[place].is_best for row in rows)]
+        if not shared:
+            return f"The best design differs: {'; '.join(f'“{ranked(row)[0].design}” for {row.label}' for row in rows)}."
+        place = min(shared, key=lambda place: sum(row.cells[place].figures[MONEY].value or 0.0 for row in rows))
+        names = _listed([*dict.fromkeys(f"“{row.cells[place].design}”" for row in rows)], "or")
+        return f"One design protects about as well as any in all {len(rows)} cases: {names}."
+    (row,), world = rows, grid.worlds[rows[0].world]
+    best, near, reference = ranked(row)[0], [cell for cell in ranked(row) if cell.is_best], row.cells[row.reference]
+    whom = with_article(world.states[world.target]) if world.target in world.states else "the members"
+    if len(near) == len(ranked(row)):
+        return f"No design protects {whom} clearly better than another."
+    shares = [f"{grid.measures[LOST].level(cell.figures[LOST].value)} %" for cell in (best, reference)]
+    against = "as it is" if reference.is_unchanged else f"with “{reference.design}”"
+    sentence = f"“{best.design}” protects {whom} best: {shares[0]} of fights are lost"
+    sentence += "." if best is reference else f", against {shares[1]} {against}."
+    cheapest = min(near, key=lambda cell: cell.figures[MONEY].value or 0.0)
+    return sentence + f" “{cheapest.design}” costs less, and is not clearly worse." * (cheapest is not best)
+
+
+def _why(world: World, row: Row, cells: Sequence[CellRuns]) -> str:
+    """Return the grant of troops, the defeat and the seat that differ most between a row's two designs."""
+    if not all(cell.figures for cell in row.cells):
+        return ""
+    kinds = {
+        "troops": {f"{PREFIX}{name}.troops": f"“{title}” gets troops" for name, title in world.crises.items()},
+        "defeat": {f"{PREFIX}{name}.lost": f"“{title}” is lost" for name, title in world.crises.items()},
+        "seat": {f"member_{state}": f"{with_article(name)} remains a member" for state, name in world.states.items()},
+    }
+    columns = {*cells[0].runs.collect_schema().names()} & {*cells[1].runs.collect_schema().names()}
+    wanted = pl.col(sorted(columns.intersection(name for subjects in kinds.values() for name in subjects)))
+    frames = [
+        cells[place].runs.select(wanted.cast(pl.Float64).fill_null(0.0)).collect() for place in (row.reference, 1 - row.reference)
+    ]
+    sentences = []
+    for subjects in kinds.values():
+        shifts = {}
+        for column in subjects.keys() & columns:
+            first, second = (frame[column].to_numpy() for frame in frames)
+            change, low, high = difference(Sample(first, first * 0.0 + 1.0), Sample(second, first * 0.0 + 1.0), SHARE)
+            if abs(change) >= LEAST_SHIFT and low * high > 0.0:
+                shifts[column] = abs(change), percentage(second.mean()), percentage(first.mean())
+        for column in sorted(shifts, key=lambda column: (-shifts[column][0], column))[:1]:
+            sentences.append(sentence_case(f"{subjects[column]} in {shifts[column][1]} % of runs, not {shifts[column][2]} %."))
+    return " ".join(sentences) or "No single crisis or seat differs clearly."
+
+
+def likely_refusers(cell: Cell) -> dict[str, float]:
+    """Return the members whose chance of refusing to ratify a design is at least `LEAST_REFUSAL`, the likeliest first."""
+    chances = sorted((cell.refusers or {}).items(), key=lambda pair: -pair[1])
+    return {state: chance for state, chance in chances if chance >= LEAST_REFUSAL}
+
+
+def refusers(cell: Cell, world: World) -> str:
+    """Name the `likely_refusers` with their chances; "" for a design that changes nothing or was not judged."""
+    named = (f"{world.states.get(state, state)} {percentage(chance)} %" for state, chance in likely_refusers(cell).items())
+    return "" if cell.refusers is None or cell.is_unchanged else ", ".join(named) or "nobody"
+
+
+def _listed(names: Sequence[str], word: str = "and") -> str:
+    return f"{', '.join(names[:-1])} {word} {names[-1]}" if len(names) > 1 else "".join(names)
