@@ -4,6 +4,7 @@ from typing import Any
 
 from sim.agents.compat import DataCollector
 from sim.agents.reporters import AgentReporter
+from sim.results.counts import CHAIN
 
 
 class ClockedCollector(DataCollector):
@@ -14,12 +15,18 @@ class ClockedCollector(DataCollector):
         self._tolerant = {name: AgentReporter(one) for name, one in (agent_reporters or {}).items()}
         super().__init__(model_reporters, dict(self._tolerant) or None)
         self._steps: list[float] = []
+        # Mesa copies each reporter's value, which for these would take a third of a step.
+        self._chain = {name: list[float]() for name in (*CHAIN, "members_end") if name not in model_reporters}
+        self.model_vars.update(self._chain)
 
     def collect(self, model: Any) -> None:
         """Record the reporters and the time. Raises AttributeError for an agent reporter that has worked for no agent."""
         time = model.time
         self._steps.append(int(time) if time == int(time) else time)
         super().collect(model)
+        counts = model.chain
+        for name, values in self._chain.items():
+            values.append(counts[name])
         for reporter in self._tolerant.values():
             reporter.require_known()
 

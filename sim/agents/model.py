@@ -12,8 +12,9 @@ it act only on orders. Once `running` is False, the run cannot be continued.
 """
 
 import datetime
+import math
 import os
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cached_property
 from html import escape
@@ -40,11 +41,13 @@ from sim.agents.consultation import Consultation
 from sim.agents.news import CouncilRuling, News
 from sim.agents.parameters import ParameterAttributes
 from sim.agents.records import Event, event_from_row
-from sim.agents.reporters import REPORTERS
-from sim.agents.starts import last_day_of, opened, seed_of, with_parameters
+from sim.agents.reporters import REPORTERS, member_count
+from sim.agents.starts import as_overrides, last_day_of, opened, seed_of, with_parameters
 from sim.agents.state_classes import StateClasses, classes_by_index, construct_states
 from sim.agents.states import Organisation, State
 from sim.narration.motions import motion_descriptions
+from sim.results.counts import CHAIN
+from sim.results.ledger import Ledger
 from sim.rules.engine.day import AT_AN_ERROR, AT_THE_DAY, OF_ANYBODY, OF_NOBODY, TO_BE_DRAINED
 from sim.rules.engine.pool_growth import resized
 from sim.rules.engine.run import Drained, Run
@@ -90,6 +93,10 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         state_class: StateClasses = State,
         model_reporters: Mapping[str, Any] | None = None,
         agent_reporters: Mapping[str, Any] | None = None,
+        covers: str | Sequence[str] | None = None,
+        voting: str | None = None,
+        force: str | float | Mapping[str, Any] | None = None,
+        overrides: str | Iterable[str] = (),
         **parameters: Any,
     ) -> None:
         """Create a model at the start of the scenario's first day.
@@ -107,13 +114,15 @@ class AllianceModel(WorldAccess, ParameterAttributes):
             state_class: A subclass of `State` for all states, or one by id or name, with `"*"` for the rest.
             model_reporters: Reporters in addition to `REPORTERS`, as Mesa's `DataCollector` takes them.
             agent_reporters: Likewise, for each agent. Organisations are agents too. An agent reports None for what it lacks.
+            covers, voting, force: The treaty's three levers, with the values that a scenario takes.
+            overrides: Further values as `path=value`, as `--set` takes them.
             **parameters: Model parameters, such as `vote_habit=0.8`. `seed` is accepted as another name for `rng`.
 
         Raises:
             ScenarioError: The scenario is invalid.
             TypeError: A keyword is not a parameter, or a class is not a subclass of `State`.
-            ValueError: The seed, a state id, a parameter or `until` is invalid, or `crises` or `uncertain` is given with a built
-                scenario.
+            ValueError: The seed, a state id, a parameter or `until` is invalid; or `crises`, `uncertain`, a lever or an
+                override is given with a built scenario.
         """
         if (keywords := keywords_in(scenario)) is not None:
             scenario, own_rng = keywords.pop("scenario", "real-timeline"), keywords.pop("rng", None)
@@ -121,15 +130,18 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         seed = parameters.pop("seed", None)  # not in the signature, or `mesa.batch_run` would rename its column `rng`
         if seed is not None and rng is not None:
             raise ValueError("give the seed as `rng` or as `seed`, not both")
+        levers = {name: parameters.pop(name, given) for name, given in (("covers", covers), ("voting", voting), ("force", force))}
+        changes = as_overrides(parameters.pop("overrides", overrides), levers)
         if isinstance(scenario, Run):
-            if parameters or seed is not None or rng is not None:
+            if parameters or changes or seed is not None or rng is not None:
                 raise ValueError("a run that has begun keeps its seed and parameters")
             self._run, self.start = scenario, opened(scenario.start, crises, uncertain)  # type: ignore[bad-argument-type]
         else:
             number = seed_of(seed if rng is None else rng)
-            self.start = with_parameters(opened(scenario, crises, uncertain), parameters)
+            self.start = with_parameters(opened(scenario, crises, uncertain, changes), parameters)
             self._run = Run(self.start, number)
         self._check_stored_parameters()
+        self._ledger = None if isinstance(scenario, Run) else Ledger(self._run.space.world)
         super().__init__(rng=self._run.seed)
         drop_mesa_scenario(self)
         self.seed_used = self._run.seed
@@ -387,6 +399,13 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         self._rulings: list[CouncilRuling] = []
 
     @property
+    def chain(self) -> Mapping[str, float]:
+        """The counts from appeal to outcome so far, by their columns in `runs.parquet`. NaN in a model that continues a `Run`."""
+        self._take()
+        counts = dict.fromkeys(CHAIN, math.nan) if self._ledger is None else self._ledger.counts(self.space.world)
+        return counts | {"members_end": member_count(self)}
+
+    @property
     def rulings(self) -> list[CouncilRuling]:
         """The council rulings since the last step began."""
         self._take()
@@ -414,6 +433,8 @@ class AllianceModel(WorldAccess, ParameterAttributes):
         """Drain the ring buffers into `chronicle` and `rulings`, queue the news for the agents, and notify `on_event`."""
         if not self._run.has_news:
             return
+        if self._ledger is not None:
+            self._ledger.note(self._run.space.world, self._run.setting)
         events, rulings = self._run.drain()
         known = len(self.chronicle) if self.on_event is not None else 0
         self.names = self.names.with_renames(events)

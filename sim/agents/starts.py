@@ -2,10 +2,11 @@
 
 import datetime
 import hashlib
+import json
 import numbers
 import os
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from difflib import get_close_matches
@@ -82,14 +83,25 @@ def start_of(
     return built_once(load(unambiguous(os.fspath(scenario)), overrides), crises, uncertain)
 
 
-def opened(scenario: "str | os.PathLike[str] | Opening | Start", crises: str, uncertain: bool) -> Opening:
+def as_overrides(overrides: str | Iterable[str], levers: Mapping[str, Any]) -> list[str]:
+    """Return some overrides, followed by one for each lever that has a value. A text is taken as `--set` would take it."""
+    given = {name: value for name, value in levers.items() if value is not None}
+    texts = (value if isinstance(value, str) else json.dumps(value, default=float) for value in given.values())
+    return [*([overrides] if isinstance(overrides, str) else overrides), *map("{}={}".format, given, texts)]
+
+
+def opened(
+    scenario: "str | os.PathLike[str] | Opening | Start", crises: str, uncertain: bool, overrides: Sequence[str] = ()
+) -> Opening:
     """Return the initial state for a model's arguments, building it if needed.
 
     Raises:
-        ValueError: `scenario` is already built, so `crises` and `uncertain` cannot be applied.
+        ValueError: `scenario` is already built, so the other arguments cannot be applied.
     """
     if not isinstance(scenario, (Opening, Start)):
-        return start_of(scenario, crises, uncertain)
+        return start_of(scenario, crises, uncertain, overrides)
+    if overrides:
+        raise ValueError(f"the initial state is already built: pass overrides={[*overrides]} to `start_of` instead")
     if crises != "scripted" or uncertain:
         raise ValueError("the initial state is already built: pass `crises` and `uncertain` to `start_of` instead")
     opening = scenario if isinstance(scenario, Opening) else opening_of(scenario)

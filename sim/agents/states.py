@@ -15,9 +15,11 @@ from sim.agents.news import CouncilRuling, Offer
 from sim.agents.protocols import ModelView
 from sim.agents.records import Crisis
 from sim.agents.views import View
+from sim.narration.levers import describe_force
 from sim.rules.orders.edits import Refusal
 from sim.rules.vocab import kinds
 from sim.rules.world.tables.polity import CHARTERS, ORGANISATIONS, PAIRS, PROCEDURES, SEATS, STATES
+from sim.utils.language.translation import translate_message
 
 METHODS = ("decide", "motive", "step", "on_ruling", "on_crisis", "on_offer")
 """The methods of `State` that a subclass may define."""
@@ -264,6 +266,11 @@ class Organisation(Named):
     def charter(self) -> "Charter":
         """Its charter."""
         return Charter(self)
+
+    @property
+    def rapid_force(self) -> str:
+        """The men, the readiness and the stations of its rapid reaction force today, in words."""
+        return translate_message(describe_force(self.model.space.world, self.index, self.model.names), self.model.names.language)
 
     def __repr__(self) -> str:
         """Return its id, member count and credibility."""

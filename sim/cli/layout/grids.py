@@ -30,17 +30,20 @@ def grid_lines(grid: Grid, height: int = HEIGHT, width: int = WIDTH) -> list[Lin
         failures[MOST_FAILURES:]
     )
     end = [*_text(" ".join(grid.notes), width), *(Line(_safe(command)) for command in grid.commands)]
-    end += _text(f"A simulation, not a record. {_legend(grid)}", width)
+    end += _text(f"A simulation, not a record. {_legend(grid)}".strip(), width)
     room = max(4, height - len(top) - sum(-(-columns(line.text) // WIDTH) for line in end))
     body = [*_design_lines(grid, has_beaten=True)] if grid.ranks_designs else chain_lines(grid)
     if grid.ranks_designs and len(body) > room:
         body = [*_design_lines(grid, has_beaten=False), Line("The page also has the designs that others beat.")]
     if len(body) > room:
         body = [*body[: room - 1], Line(f"The page has {counted(len(body) - room + 1, 'more line')}.")]
-    for row in (row for row in grid.rows if row.why):
-        lines = _text(f"{row.label}: {row.why}", width, hanging=2)
-        body += lines if len(body) + len(lines) <= room else []
-    return [*top, *body, *end]
+    reasons = [line for row in grid.rows if row.why for line in _text(f"{row.label}: {row.why}", width, hanging=2)]
+    shorter = [line for row in grid.rows if row.why for line in _text(f"{row.label}: {_first(row.why)}", width, hanging=2)]
+    return [*top, *body, *next(lines for lines in (reasons, shorter, []) if not lines or len(body) + len(lines) <= room), *end]
+
+
+def _first(reasons: str) -> str:
+    return "".join(reasons.partition(" %.")[:2])
 
 
 def _legend(grid: Grid) -> str:

@@ -12,7 +12,7 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.columns import where, words
-from sim.experiments.batch.worker import RunResults
+from sim.results.raw import RunResults
 from sim.rules.vocab import kinds
 from sim.rules.vocab.readings import AT_DAY, AT_END, FIRST, NOT_YET
 from sim.scenario.bytecode.expressions import is_condition

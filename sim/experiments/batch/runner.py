@@ -27,8 +27,9 @@ from sim.experiments.batch.request import FORMAT, Request, json_text
 from sim.experiments.batch.shard_encoding import EncodedRuns, Packing
 from sim.experiments.batch.summary import SummaryAccumulator
 from sim.experiments.batch.thread_pool import ChunkQueue, Worker, WorkerPool
-from sim.experiments.batch.worker import LocalWorker, RunResults, load_rules
+from sim.experiments.batch.worker import LocalWorker, load_rules
 from sim.experiments.batch.yearly_totals import Tally
+from sim.results.raw import RunResults
 from sim.rules.engine.compiling import compile_rules, is_compiled
 from sim.rules.world.uncertainty import PARAMETERS, RUNS_A_DRAW, draw_of, drawn_parameters, with_sampled_parameters
 from sim.scenario.build import Start

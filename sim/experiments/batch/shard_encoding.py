@@ -6,8 +6,8 @@ import numpy as np
 
 from sim.experiments.batch import shards, tables
 from sim.experiments.batch.measures import MeasureSpec, columns
-from sim.experiments.batch.worker import RunResults
 from sim.experiments.batch.yearly_totals import tally
+from sim.results.raw import RunResults
 from sim.scenario.models.name_index import Names
 
 

@@ -9,8 +9,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.experiments.batch.council import counts
-from sim.experiments.batch.council.counts import (
+from sim.results import counts
+from sim.results.counts import (
+    CHAIN,
     arrivals_of,
     invocations,
     on_force,
@@ -18,8 +19,8 @@ from sim.experiments.batch.council.counts import (
     requests_for,
     rulings_that,
 )
-from sim.experiments.batch.council.crisis_answers import was_adopted
-from sim.experiments.batch.worker import RunResults
+from sim.results.crisis_answers import was_adopted
+from sim.results.raw import RunResults
 from sim.rules.vocab import kinds
 
 IS_MEMBER = np.array(kinds.IS_IN, bool)
@@ -150,10 +151,10 @@ STATISTICS: tuple[Statistic, ...] = (
         among_all_members("grievance"),
     ),
     Statistic("drugs_seized", "tonnes", "mean", "seizures by the standing operation", in_all("drugs_seized")),
-    _count("defence_invoked", "crises in which collective defence was invoked", invocations()),
+    _count("defence_invoked", "crises in which collective defence was invoked", CHAIN["defence_invoked"]),
     _count("defence_ruled", "invocations of collective defence with a vote on a ruling", invocations(counts.is_ruled)),
     _count("defence_upheld", "invocations of collective defence whose claim was upheld", invocations(counts.is_upheld)),
-    _count("defence_adopted", "crises in which collective defence was adopted", invocations(counts.is_defence_adopted)),
+    _count("defence_adopted", "crises in which collective defence was adopted", CHAIN["defence_adopted"]),
     _count("blocked", "motions with a majority that an objection stopped", rulings_that(counts.is_blocked_majority)),
     _count(
         "blocked_force",
@@ -168,14 +169,16 @@ STATISTICS: tuple[Statistic, ...] = (
     _count("rapid_force_deployed", "arrivals under the measure `rapid_reaction_force`", arrivals_of(kinds.RAPID_REACTION_FORCE)),
     _count("peacekeepers_asked", "requests for peacekeepers", requests_for(kinds.PEACEKEEPERS)),
     _count("peacekeepers_deployed", "arrivals of peacekeepers", arrivals_of(kinds.PEACEKEEPERS)),
-    _count("rapid_force_served", "arrivals of the rapid reaction force, also in collective defence", rapid_force_arrivals()),
-    _count("rapid_force_fought", "arrivals of the rapid reaction force in a fight", rapid_force_arrivals(is_fight=True)),
+    _count("rapid_force_served", "arrivals of the rapid reaction force, also in collective defence", CHAIN["rapid_force_served"]),
+    _count("rapid_force_fought", "arrivals of the rapid reaction force in a fight", CHAIN["rapid_force_fought"]),
     _count("rapid_force_relief", "its arrivals in a crisis without fighting", rapid_force_arrivals(is_fight=False)),
     _count("own_help", "arrivals of a patron's own troops, in any alliance", counts.own_help_arrivals),
     _count("help_bought", "wars in which a state paid for a patron's own troops", counts.help_bought),
-    _count("fights", "fights whose target appealed", counts.fights),
-    Statistic("days_to_deploy", "days", "mean", "days from a vote until half of its force is in a fight", counts.days_to_deploy),
-    _count("fights_lost", "fights lost after an appeal", counts.fights_lost),
+    _count("fights", "fights whose target appealed", CHAIN["fights"]),
+    Statistic(
+        "days_to_deploy", "days", "mean", "days from a vote until half of its force is in a fight", CHAIN["days_to_deploy"]
+    ),
+    _count("fights_lost", "fights lost after an appeal", CHAIN["fights_lost"]),
     Statistic("unit_cost", "million USD", "mean", "cost of keeping the assigned units", in_all("unit_cost")),
     Statistic(
         "money_spent",

@@ -12,7 +12,9 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.columns import dates, plain, where, where_by_column, words, words_by_column
-from sim.experiments.batch.council.crisis_answers import (
+from sim.experiments.batch.fronts.columns import front_columns
+from sim.experiments.batch.statistics import STATISTICS, members_at_end
+from sim.results.crisis_answers import (
     answers,
     crisis_of_own_help,
     crisis_runs,
@@ -20,9 +22,7 @@ from sim.experiments.batch.council.crisis_answers import (
     is_lost,
     was_adopted,
 )
-from sim.experiments.batch.fronts.columns import front_columns
-from sim.experiments.batch.statistics import STATISTICS, members_at_end
-from sim.experiments.batch.worker import RunResults
+from sim.results.raw import RunResults
 from sim.rules.vocab import deals as terms
 from sim.rules.vocab import history, kinds, law, theatre
 from sim.rules.vocab.calendar import NEVER

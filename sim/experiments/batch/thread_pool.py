@@ -15,7 +15,7 @@ from typing import Any, NamedTuple, Protocol
 import numpy as np
 
 from sim.experiments.batch.shard_encoding import EncodedRuns
-from sim.experiments.batch.worker import RunResults
+from sim.results.raw import RunResults
 from sim.utils.user_code import AgentError
 
 PIECE = 0.4

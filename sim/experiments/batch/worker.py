@@ -5,12 +5,12 @@ data. A run that lacks rows, in a pool or in the result buffers, is repeated wit
 """
 
 from collections.abc import Callable
-from typing import NamedTuple
 
 import numpy as np
 
 from sim.experiments.batch.agent_runs import CollectedRun, check_reproducible
 from sim.experiments.batch.failed_runs import require_sound
+from sim.results.raw import PER_DEAL, PER_DEPLOYMENT, RunResults, doubled, trimmed
 from sim.rules.engine.batch_loop import simulate_runs
 from sim.rules.engine.harvest import PER_CRISIS, PER_RULING, Harvest, crises_through, harvest, with_room
 from sim.rules.engine.pool_growth import with_enough_rows
@@ -26,35 +26,6 @@ FIRST_GUESS = 32
 """The initial capacity for rulings, and for crises, per run."""
 SPARE = 64
 """Extra capacity for rulings, and for crises, beyond the expected number."""
-PER_DEPLOYMENT, PER_DEAL = ("deployments", "senders"), ("deals", "promises")
-"""The result arrays in which every run has its own rows."""
-
-
-class RunResults(NamedTuple):
-    """The raw results of some runs: a trimmed `sim.rules.engine.harvest.Harvest`. `kept` marks the filled deployment rows."""
-
-    runs: np.ndarray
-    years: np.ndarray
-    seats: np.ndarray
-    refusals: np.ndarray
-    deployments: np.ndarray
-    senders: np.ndarray
-    kept: np.ndarray
-    rulings: np.ndarray
-    ruling_runs: np.ndarray
-    votes: np.ndarray
-    readings: np.ndarray
-    """One row per run: measures and objectives in the order of `sim.scenario.models.readings.readings_of`."""
-    focus: int
-    """The organisation in focus."""
-    deals: np.ndarray
-    """One row per run and deal; a row that is not used has the number 0."""
-    promises: np.ndarray
-    crises: np.ndarray
-    """One row per crisis, in the order of the runs, whose field `crises` counts them."""
-    motives: np.ndarray
-    requests: np.ndarray
-    captures: np.ndarray
 
 
 class LocalWorker:
@@ -103,12 +74,12 @@ class LocalWorker:
                 if not go_on(done):
                     break
         except AgentError as error:
-            error.finished = _lived(self._found, done, filled, readings, focus) if done else None
+            error.finished = trimmed(self._found, done, filled, readings, focus) if done else None
             raise
         if done > 0:
             self._rulings_a_run = max(1.0, filled / done)
             self._crises_a_run = max(1.0, crises_through(self._found, done) / done)
-        return _lived(self._found, done, filled, readings, focus)
+        return trimmed(self._found, done, filled, readings, focus)
 
     def _compiled(self, seeds: np.ndarray, number: int, filled: int, readings: np.ndarray) -> tuple[StateBuffer, int]:
         """Simulate the run `number`. Return its last state, and the number of ruling rows that are then filled."""
@@ -159,9 +130,7 @@ def _widened(found: Harvest, number: int) -> Harvest | None:
     lacks_deals = found.runs["offers"].item(number) > found.deals.shape[1]
     if not (lacks_deals or found.runs["lost_deployments"].item(number)):
         return None
-    names = PER_DEAL if lacks_deals else PER_DEPLOYMENT
-    arrays = zip(found._fields, found, strict=True)
-    return Harvest(*(np.concatenate([rows, np.zeros_like(rows)], axis=1) if name in names else rows for name, rows in arrays))
+    return doubled(found, PER_DEAL if lacks_deals else PER_DEPLOYMENT)
 
 
 def _forget(found: Harvest, number: int) -> None:
@@ -170,29 +139,6 @@ def _forget(found: Harvest, number: int) -> None:
         getattr(found, name)[number] = 0
     for name in PER_CRISIS:
         getattr(found, name)[crises_through(found, number) :] = 0
-
-
-def _lived(found: Harvest, runs: int, filled: int, readings: np.ndarray, focus: int) -> RunResults:
-    """Trim the result buffers to their filled rows."""
-    numbers = np.arange(found.deployments.shape[1])
-    kept = numbers[np.newaxis, :] < found.runs["deployments"][:runs, np.newaxis]
-    return RunResults(
-        found.runs[:runs],
-        found.years[:runs],
-        found.seats[:runs],
-        found.refusals[:runs],
-        found.deployments[:runs],
-        found.senders[:runs],
-        kept,
-        found.rulings[:filled],
-        found.ruling_runs[:filled],
-        found.votes[:filled],
-        readings[:runs],
-        focus,
-        found.deals[:runs],
-        found.promises[:runs],
-        *(getattr(found, name)[: crises_through(found, runs)] for name in PER_CRISIS),
-    )
 
 
 def load_rules(start: Start) -> None:

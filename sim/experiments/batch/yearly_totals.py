@@ -9,7 +9,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.experiments.batch.statistics import members_at_year_ends
-from sim.experiments.batch.worker import RunResults
+from sim.results.raw import RunResults
 from sim.rules.vocab import kinds
 from sim.utils.intervals import Estimate, mean_of_sums, share
 

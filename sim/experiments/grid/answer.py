@@ -19,11 +19,13 @@ Group = tuple[str, str, Sequence[CellRuns]]
 """A scenario's id, the words for its parameter values, and its cells."""
 LEAST_SHIFT = 0.03
 """The smallest difference in a share of runs that is named as a reason."""
-LEAST_REFUSAL = 0.1
+LEAST_SAVING = 0.1
+"""The share of the best design's cost that another must save to be named beside it."""
+LEAST_REFUSAL, SURE_REFUSAL = 0.1, 0.9
 ASSUMED = {
-    "members_end": ("The number of members", "treaty_obligations", "how much a member minds its obligations"),
-    "defence_adopted": ("The council's answer", "vote_abstain_band", "how readily a doubter abstains instead of voting no"),
-    LOST: ("The worth of the force", "standby_share", "how much of an ordinary army can leave at once"),
+    "members_end": ("Membership", "treaty_obligations", "the weight of obligations"),
+    "defence_adopted": ("The council's answer", "vote_abstain_band", "how readily a doubter abstains"),
+    LOST: ("The worth of the force", "standby_share", "the share of an army that can leave at once"),
 }
 """For a measure that differs, the assumed parameter that enters it most directly."""
 
@@ -59,10 +61,10 @@ def build_grid(
     ]
     grid = Grid(_question(worlds, rows, runs), "", dict(worlds), measures, shown, sound, [], [], ranks)
     headline = _best_design(grid) if ranks else _effect(grid) if is_pair else _extremes(grid)
-    notes, commands = ["Each scenario has its own crises, so compare within a row."] * (len(worlds) > 1 and bool(paths)), []
+    notes, commands = ["The scenarios have different crises: compare within each."] * (len(worlds) > 1 and bool(paths)), []
     for subject, parameter, meaning in _assumed(grid, paths):
         if command_for and (command := command_for(parameter)):
-            notes.append(f"{subject} rests on an assumed size: {meaning}. This tests half and twice that size:")
+            notes.append(f"{subject} rests on an assumption, {meaning}. To halve and double it:")
             commands.append(command)
             break
     return replace(grid, headline=headline, rows=rows, notes=notes, commands=commands)
@@ -93,14 +95,15 @@ def _effect(grid: Grid) -> str:
     article = article if article.startswith("Article") else article.lower()
     clauses = {
         "defence_adopted": (f"{article} is adopted more often", f"{article} is adopted less often", "adoption"),
-        "fights_lost": ("a larger share of fights is lost", "a smaller share of fights is lost", "the share of lost fights"),
+        "fights_lost": ("fights are lost more often", "fights are lost less often", "the share of lost fights"),
         "members_end": ("more members stay", "fewer members stay", "membership"),
     }
     changes, steady = [], []
     for name, (more, less, subject) in clauses.items():
         directions = [row.cells[1 - row.reference].figures[name].direction for row in rows if name in row.cells[0].figures]
         for words, count in ((more, directions.count(1)), (less, directions.count(-1))):
-            changes += [words + (f" in {count} of {len(rows)} {noun}" if count < len(rows) else "")] * (count > 0)
+            where = f" in {'all' if count == len(rows) else count}" if changes else f" in {count} of {len(rows)} {noun}"
+            changes += [words + where * (len(rows) > 1)] * (count > 0)
         steady += [subject] * (bool(directions) and not any(directions))
     first, second = (rows[0].cells[place].design for place in (rows[0].reference, 1 - rows[0].reference))
     opening = "Without the veto" if (first, second) == ("Consensus", "Ballot") else f"With “{second}” instead of “{first}”"
@@ -155,7 +158,8 @@ def _best_design(grid: Grid) -> str:
     sentence = f"“{best.design}” protects {whom} best: {shares[0]} of fights are lost"
     sentence += "." if best is reference else f", against {shares[1]} {against}."
     cheapest = min(near, key=lambda cell: cell.figures[MONEY].value or 0.0)
-    return sentence + f" “{cheapest.design}” costs less, and is not clearly worse." * (cheapest is not best)
+    is_cheaper = (cheapest.figures[MONEY].value or 0.0) < (1.0 - LEAST_SAVING) * (best.figures[MONEY].value or 0.0)
+    return sentence + f" “{cheapest.design}” costs less, and is not clearly worse." * is_cheaper
 
 
 def _why(world: World, row: Row, cells: Sequence[CellRuns]) -> str:
@@ -192,8 +196,9 @@ def likely_refusers(cell: Cell) -> dict[str, float]:
 
 
 def refusers(cell: Cell, world: World) -> str:
-    """Name the `likely_refusers` with their chances; "" for a design that changes nothing or was not judged."""
-    named = (f"{world.states.get(state, state)} {percentage(chance)} %" for state, chance in likely_refusers(cell).items())
+    """Name the `likely_refusers`, with the chances of the doubtful; "" for a design that changes nothing or was not judged."""
+    chances = likely_refusers(cell).items()
+    named = (world.states.get(state, state) + f" ({percentage(chance)} %)" * (chance < SURE_REFUSAL) for state, chance in chances)
     return "" if cell.refusers is None or cell.is_unchanged else ", ".join(named) or "nobody"
 
 

@@ -16,7 +16,7 @@ CLEAR = "A shaded figure differs from the first of its group by more than chance
 DESIGNS = (
     "No other design both loses less and costs less than a blue one. Help is how often a council grants troops, and Days how "
     "soon half of them are there. Would refuse names the members whose chance of refusing to ratify the change on the first "
-    "day is 10 % or more. The runs impose it on all of them."
+    "day is 10 % or more; without a number it is 90 % or more. The runs impose it on all of them."
 )
 
 

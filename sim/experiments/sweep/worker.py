@@ -14,8 +14,9 @@ from sim.experiments.batch import tables
 from sim.experiments.batch.crisis_outcomes import CrisisOutcome, per_run
 from sim.experiments.batch.measures import MeasureSpec, columns, scenario_endings, scenario_measures, scenario_questions
 from sim.experiments.batch.remote import require_same_version
-from sim.experiments.batch.worker import LocalWorker, RunResults
+from sim.experiments.batch.worker import LocalWorker
 from sim.experiments.grid.table import FAILURE, REFUSES
+from sim.results.raw import RunResults
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.layout import Setting
 from sim.rules.world.uncertainty import VALUE

@@ -6,8 +6,8 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.columns import where, words
-from sim.experiments.batch.worker import RunResults
 from sim.narration.front_captures import find_place
+from sim.results.raw import RunResults
 from sim.scenario.models.name_index import Names
 
 

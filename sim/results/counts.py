@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import numpy as np
 
-from sim.experiments.batch.council.crisis_answers import (
+from sim.results.crisis_answers import (
     crisis_keys,
     crisis_of_forces,
     crisis_runs,
@@ -16,7 +16,7 @@ from sim.experiments.batch.council.crisis_answers import (
     was_adopted,
     was_voted_on,
 )
-from sim.experiments.batch.worker import RunResults
+from sim.results.raw import RunResults
 from sim.rules.vocab import kinds
 
 Test = Callable[[np.ndarray], np.ndarray]
@@ -153,3 +153,15 @@ def own_help_arrivals(chunk: RunResults) -> np.ndarray:
 def help_bought(chunk: RunResults) -> np.ndarray:
     """Count the crises whose target paid a price in independence for a patron's own troops."""
     return np.bincount(crisis_runs(chunk)[chunk.crises["bought"] == 1], minlength=len(chunk.runs))
+
+
+CHAIN: dict[str, Count] = {
+    "defence_invoked": invocations(),
+    "defence_adopted": invocations(is_defence_adopted),
+    "rapid_force_served": rapid_force_arrivals(),
+    "rapid_force_fought": rapid_force_arrivals(is_fight=True),
+    "days_to_deploy": days_to_deploy,
+    "fights": fights,
+    "fights_lost": fights_lost,
+}
+"""The steps from an appeal to its outcome, by their columns in `runs.parquet` and in Mesa's collector."""

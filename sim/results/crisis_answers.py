@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.experiments.batch.worker import RunResults
+from sim.results.raw import RunResults
 from sim.rules.charter.appeals import BY_STRENGTH
 from sim.rules.vocab import kinds, law, theatre
 

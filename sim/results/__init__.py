@@ -1,0 +1,1 @@
+"""The raw results of runs, and what batches and Mesa's collector both count from them."""
