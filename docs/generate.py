@@ -179,13 +179,16 @@ def diagnostics() -> Iterator[str]:
 
 def result_files() -> Iterator[str]:
     """Yield the columns of each result table."""
-    from sim.experiments.batch.data_dictionary import OF_A_STATE, TABLES
+    from sim.experiments.batch.data_dictionary import OF_A_STATE, TABLES, VALUES
 
     sections = {f"{name}.parquet": columns for name, columns in TABLES.items()}
     sections["Columns per state"] = {f"{name}_STATE": column for name, column in OF_A_STATE.items()}
     for title, columns in sections.items():
         yield f"## {title}\n"
         yield table(("Column", "Unit", "Meaning"), ((f"`{name}`", one.unit, one.meaning) for name, one in columns.items()))
+    yield "## Values\n"
+    rows = ([", ".join(f"`{word}`" for word in words) for words in pair] for pair in VALUES.items())
+    yield table(("Columns", "Values"), rows)
 
 
 SECTIONS: dict[str, Callable[[], Iterator[str]]] = {

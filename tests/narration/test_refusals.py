@@ -9,7 +9,7 @@ import pytest
 from sim.cli import main
 from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.crisis import CrisisWords
-from sim.experiments.batch.council.crisis_totals import GROUNDS, OBSTACLES
+from sim.experiments.batch.council.crisis_tables import GROUNDS, OBSTACLES
 from sim.experiments.batch.metadata_reader import read_summary
 from sim.game.article.appeals import WITHOUT_NAMES, _defeat
 from sim.game.article.phrases import PHRASES

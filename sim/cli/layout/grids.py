@@ -7,7 +7,7 @@ from rich.cells import set_cell_size
 from sim.cli.layout.answers import HEIGHT, WIDTH, Line
 from sim.cli.layout.wrapping import columns, wrap
 from sim.experiments.batch.answers.words import counted, short_title
-from sim.experiments.grid.answer import likely_refusers, ranked, refusers
+from sim.experiments.grid.answer import likely_refusers, notes_of, ranked, refusers
 from sim.experiments.grid.estimates import DAYS, HELP, LOST, MONEY
 from sim.experiments.grid.parts import SHARE, Grid
 from sim.utils.escaping import for_terminal, single_line
@@ -29,7 +29,10 @@ def grid_lines(grid: Grid, height: int = HEIGHT, width: int = WIDTH) -> list[Lin
     top += _text(f"The page names {counted(len(failures) - MOST_FAILURES, 'more failed cell')}.", width) * bool(
         failures[MOST_FAILURES:]
     )
-    end = [*_text(" ".join(grid.notes), width), *(Line(_safe(command)) for command in grid.commands)]
+    command = one.command if (one := grid.assumption) and not one.resized else ""
+    end = _text(" ".join(notes_of(grid)) + " To halve and double it:" * bool(command), width) + [Line(_safe(command))] * bool(
+        command
+    )
     end += _text(f"A simulation, not a record. {_legend(grid)}".strip(), width)
     room = max(4, height - len(top) - sum(-(-columns(line.text) // WIDTH) for line in end))
     body = [*_design_lines(grid, has_beaten=True)] if grid.ranks_designs else chain_lines(grid)

@@ -1,17 +1,18 @@
-"""The data dictionary: the unit and meaning of each result column. It is embedded in the Parquet files."""
+"""The data dictionary: the unit, meaning and values of each result column. It is embedded in the Parquet files."""
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from sim.experiments.batch.measures import COLUMN, ENDING, QUESTION
 from sim.experiments.batch.statistics import STATISTICS
-from sim.rules.vocab.history import ATTACK_MOTIVES
+from sim.experiments.batch.yearly_totals import QUANTITIES
+from sim.rules.vocab import deals, history, kinds, law, theatre
 from sim.rules.world.tables.log import YEARS
 from sim.rules.world.uncertainty import drawn_parameters
 
 KEY = "article4:columns"
-"""The Parquet metadata key of the dictionary, which is JSON mapping each column to its unit and meaning."""
+"""The Parquet metadata key of the dictionary, which is JSON mapping each column to its unit, meaning and values."""
 
 
 class Column(NamedTuple):
@@ -75,7 +76,7 @@ CRISES = RUN | {
     "dead": Column("persons", "fighters and civilians killed; null for a crisis without fighting"),
     **{
         f"motive_{name}": Column("logit", f"the attacker's motive `{name}`; null unless `risk` is force, clash or war")
-        for name in ATTACK_MOTIVES
+        for name in history.ATTACK_MOTIVES
     },
     "advance": Column("km", "the attacker's furthest advance along its road; null unless the crisis is fought on a front"),
     "places_fallen": Column("", "ids of the places that the attacker captured on a front, in order and separated by spaces"),
@@ -193,6 +194,35 @@ OF_A_STATE = {
     "stability": Column("index", "stability of the state on 31 December"),
 }
 """Prefixes of the per-state columns, such as `member_KAZ`."""
+REACTIONS = ("none", "withdrew", "held", "pressed_on")
+
+
+def _but(words: Sequence[str], none: int) -> tuple[str, ...]:
+    return tuple(word for place, word in enumerate(words) if place != none)
+
+
+VALUES: Mapping[tuple[str, ...], Sequence[str]] = {
+    ("kind", "crisis_kind"): _but(kinds.CRISIS_KINDS, kinds.NO_CRISIS),
+    ("sought", "response", "best_response", "asked", "instrument", "granted"): kinds.INSTRUMENTS,
+    ("outcome",): theatre.OUTCOMES,
+    ("verdict",): _but(kinds.VERDICTS, kinds.NO_VERDICT),
+    ("reason",): _but(kinds.REASONS, kinds.NO_REASON),
+    ("risk",): _but(history.RISKS, history.NO_RISK),
+    ("ruling",): _but(law.RULINGS, law.UNRULED),
+    ("reaction",): _but(REACTIONS, kinds.NO_ESCALATION),
+    ("matter",): kinds.MATTERS,
+    ("business",): _but(deals.BUSINESS, deals.NO_BUSINESS),
+    ("claim",): law.CASES,
+    ("function",): law.FUNCTIONS,
+    ("give", "get"): deals.TERMS,
+    ("give_status", "get_status"): _but(deals.STATUSES, deals.NOT_OWED),
+    ("seat", "status_STATE"): kinds.SEAT_STATUSES,
+    ("vote_STATE",): _but(kinds.CHOICES, kinds.NO_CHOICE),
+    ("why_STATE",): kinds.VOTE_TERMS,
+    ("fault",): _but(kinds.FAULTS, kinds.NO_FAULT),
+    ("quantity",): (*QUANTITIES, "member"),
+}
+"""The words that some columns can hold. Other texts are ids of the scenario."""
 
 
 def column(table: str, name: str, measures: Mapping[str, Column] | None = None) -> Column:
@@ -212,5 +242,9 @@ def column(table: str, name: str, measures: Mapping[str, Column] | None = None) 
 
 def metadata(table: str, names: Iterable[str], measures: Mapping[str, Column]) -> dict[str, str]:
     """Return the Parquet metadata that describes the named columns of a table."""
-    told = {name: column(table, name, measures)._asdict() for name in names}
+    told: dict[str, dict[str, object]] = {name: column(table, name, measures)._asdict() for name in names}
+    for name, entry in told.items():
+        key = name if name in TABLES[table] else f"{name.partition('_')[0]}_STATE"
+        if words := next((words for columns, words in VALUES.items() if key in columns), None):
+            entry["values"] = words
     return {KEY: json.dumps(told, ensure_ascii=False)}

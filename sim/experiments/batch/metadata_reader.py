@@ -29,9 +29,9 @@ def read_json(path: Path) -> Data | None:
     """
     try:
         data = json.loads(path.read_text(encoding="utf-8"))
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise damaged(path) from None
     if not isinstance(data, dict):
         raise damaged(path)
@@ -85,13 +85,11 @@ def read_summary(folder: Path) -> Data | None:
     if summary is None:
         return None
     try:
-        if "gravest_appeals" in summary and "crisis_totals" not in summary:
-            summary |= _added_in_format_4(folder, summary)
-        if "crisis_totals" in summary and "crisis_courses" not in summary:
-            summary |= _added_in_format_5(folder, summary)
+        if "gravest_appeals" in summary and "crisis_courses" not in summary:
+            _add_crises(folder, summary)
         _add_empty_parts(summary)
         return summary | {"focus": summary.get("focus"), "names": display_names(summary, summary.get("names", {}))}
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         raise damaged(folder / FINDINGS) from None
 
 
@@ -106,23 +104,19 @@ def _add_empty_parts(summary: Data) -> None:
         summary.setdefault("warnings", skipped)
 
 
-def _added_in_format_4(folder: Path, summary: Data) -> Data:
-    """Return the keys that a summary of format 3 lacks, from its tables. Without those, it has no main findings."""
-    from sim.experiments.batch.council.crisis_totals import TABLES, crisis_totals  # deferred: imports Polars
+def _add_crises(folder: Path, summary: Data) -> None:
+    """Give a summary of format 3 or 4 the later keys on crises, from its tables. Without those, its answer shows no crisis."""
+    from sim.experiments.batch.council.crisis_counts import TABLES, count_crises  # deferred: imports Polars
+    from sim.experiments.batch.council.crisis_entries import crisis_courses, crisis_totals, runs_with
 
     if not all((folder / f"{name}.parquet").is_file() for name in ("runs", *TABLES)):
-        return {}
-    record = {entry["event"]: entry["recorded"] for entry in summary["gravest_appeals"] if entry["recorded"]}
-    return crisis_totals(folder, summary["focus"]) | {"record": record}
-
-
-def _added_in_format_5(folder: Path, summary: Data) -> Data:
-    """Return the courses of an earlier summary's main crises, from its tables. Without those, its answer shows no crisis."""
-    from sim.experiments.batch.council.crisis_courses import TABLES, crisis_courses  # deferred: imports Polars
-    from sim.experiments.batch.council.findings import FOLLOWED, gravest_crises
-
-    has_tables = all((folder / f"{name}.parquet").is_file() for name in ("runs", *TABLES))
-    return {"crisis_courses": crisis_courses(folder, gravest_crises(summary, FOLLOWED)) if has_tables else []}
+        summary["crisis_courses"] = []
+        return
+    counts = count_crises(folder, summary["focus"])
+    if "crisis_totals" not in summary:
+        record = {entry["event"]: entry["recorded"] for entry in summary["gravest_appeals"] if entry["recorded"]}
+        summary |= {"crisis_totals": crisis_totals(counts, summary["focus"]), "runs_with": runs_with(folder), "record": record}
+    summary["crisis_courses"] = crisis_courses(counts, summary)
 
 
 def display_names(summary: Mapping[str, Any], known: Mapping[str, Mapping[str, str]]) -> dict[str, dict[str, str]]:

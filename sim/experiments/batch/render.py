@@ -6,7 +6,9 @@ from typing import Any
 from sim.experiments.batch.agent_records import agent_options
 from sim.experiments.batch.answers.batch import own_crisis_block
 from sim.experiments.batch.answers.questions import changing_overrides, own_ids
-from sim.experiments.batch.council.findings import CLASSES, appeals_block, crises_block, findings_block, usual_dates
+from sim.experiments.batch.council.crises_block import crises_block
+from sim.experiments.batch.council.crisis_tables import HELP
+from sim.experiments.batch.council.findings import findings_block
 from sim.experiments.batch.request import sampled_inputs, seed_span
 from sim.experiments.formatting.numbers import humanise, number, percentage, with_interval
 from sim.experiments.formatting.tables import Block
@@ -20,24 +22,6 @@ CRISES = {"scripted": "the scenario's crises", "drawn": "generated crises", "bot
 LIVING_CRISES = "crises as scripted unless their causes change"
 
 
-def classes_of(entries: Sequence[Data]) -> tuple[tuple[str, tuple[str, ...]], ...]:
-    """Return the outcome classes that a table of these appeals needs as columns."""
-    granted = {word for entry in entries for word in entry["granted"]}
-    return CLASSES if granted.intersection(CLASSES[-1][1]) else CLASSES[:-1]
-
-
-def dated_appeals(summary: Data) -> list[tuple[str, Data]]:
-    """Return the appeals in the order of their usual dates, with those. Generated crises have none and come last.
-
-    Results from before format 3 know only the earliest date of any run.
-    """
-    dates = usual_dates(summary)
-    if "crisis_totals" not in summary:
-        return [(entry["first"], entry) for entry in summary["appeals"]]
-    dated = [(dates.get((entry["event"], entry["target"]), ""), entry) for entry in summary["appeals"]]
-    return sorted(dated, key=lambda pair: (not pair[0], pair[0]))
-
-
 def blocks(summary: Data) -> list[Block]:
     """Return all non-empty tables of a summary."""
     questions, has_own = _questions(summary), bool(own_ids(summary))
@@ -45,13 +29,11 @@ def blocks(summary: Data) -> list[Block]:
         *[questions] * has_own,
         own_crisis_block(summary),
         findings_block(summary),
-        crises_block(summary),
-        appeals_block(summary),
+        table_of_crises(summary),
         *[questions] * (not has_own),
         endings_of(summary),
         _membership(summary),
         _years(summary),
-        _appeals(summary),
         _reliability(summary),
         _refusals(summary),
         _deployments(summary),
@@ -108,19 +90,23 @@ def _years(summary: Data) -> Block:
     return Block("The organisation by year", note, ("quantity", *_labels(summary, years)), rows)
 
 
-def _appeals(summary: Data) -> Block:
-    classes = classes_of(summary["appeals"])
+def table_of_crises(summary: Data) -> Block:
+    """Return the table of crises. Results from before format 3 have only the answers of the councils."""
+    if "crisis_totals" in summary:
+        return crises_block(summary)
+    classes = {"nothing": ("none", *HELP["talks"])} | {name: words for name, words in HELP.items() if name != "talks"}
     rows = []
-    for _, entry in dated_appeals(summary):
-        cells = [_class_share(entry, words) for _, words in classes]
-        rows.append((_cause(entry), entry["target"] or "", entry["organisation"], with_interval(entry["asked"]), *cells))
+    for entry in summary["appeals"]:
+        cells = [_class_share(entry, words) for words in classes.values()]
+        title = summary["names"]["events"].get(entry["event"]) or _cause(entry)
+        rows.append((title, entry["target"] or "", entry["organisation"], with_interval(entry["asked"]), *cells))
     note = (
         "Share of runs in which a council answered a motion on the crisis, raised by the state concerned or "
         'offered by a member; then, among those runs, the strongest measure granted. "Words" means a statement '
         'or mediation; a consultation is a procedure and counts as nothing. "Troops" means peacekeepers, the '
         "rapid reaction force or collective defence."
     )
-    head = ("crisis", "state", "council", "asked", *(name for name, _ in classes))
+    head = ("crisis", "state", "council", "asked", *classes)
     return Block("Appeals and their outcomes", note, head, rows, texts=(0, 1, 2))
 
 

@@ -16,11 +16,9 @@ import polars as pl
 from sim.experiments.batch import reliability, yearly_totals
 from sim.experiments.batch.agent_records import as_field, stored_agents
 from sim.experiments.batch.council.alliance_totals import AllianceTotals
-from sim.experiments.batch.council.crisis_courses import crisis_courses
-from sim.experiments.batch.council.crisis_totals import crisis_totals
-from sim.experiments.batch.council.findings import FOLLOWED, gravest_crises
+from sim.experiments.batch.council.crisis_counts import count_crises
+from sim.experiments.batch.council.crisis_entries import crisis_courses, crisis_totals, gravest_appeals, own_crisis, runs_with
 from sim.experiments.batch.council.nuclear_powers import count_nuclear_wars
-from sim.experiments.batch.council.own_crisis import count_own_crisis
 from sim.experiments.batch.council.variants import count_fortunes
 from sim.experiments.batch.fronts.totals import count_fronts
 from sim.experiments.batch.measures import MeasureSpec
@@ -198,13 +196,6 @@ class SummaryAccumulator:
             "deployments": self._deployments(sound),
             "focus": self._labels.get("focus"),
         }
-        if self._alliance is not None:
-            summary |= {key: self._labels[key] for key in ("history", "first_day", "charter", "record")}
-            summary |= self._alliance.summary(sound, self._labels["record"], self._labels.get("wars", {}))
-            totals, own = crisis_totals(runs_file.parent, self._labels["focus"]), self._labels.get("own", {}).get("events", [])
-            if nuclear_wars := count_nuclear_wars(runs_file.parent, self._labels.get("great_powers", ())):
-                totals["runs_with"]["nuclear_powers_fight"] = nuclear_wars
-            summary |= totals | count_own_crisis(runs_file.parent, self._labels["focus"], totals["crisis_totals"], own)
         passed_on = ("former_names", "own", "councils", "warnings", "record_until")
         summary |= {key: self._labels[key] for key in passed_on if key in self._labels}
         if variant := self._labels.get("variant"):
@@ -214,13 +205,24 @@ class SummaryAccumulator:
                 "wars": wars if is_scripted else {},
                 "fortunes": count_fortunes(runs_file.parent, variant),
             }
-        if "crisis_totals" in summary:
-            summary["crisis_courses"] = crisis_courses(runs_file.parent, gravest_crises(summary, FOLLOWED))
+        if self._alliance is not None:
+            summary |= {key: self._labels[key] for key in ("history", "first_day", "charter", "record")}
+            summary |= self._alliance.summary(sound)
+            self._add_crises(summary, runs_file.parent)
         if fronts := count_fronts(runs_file.parent, self._labels.get("fronts", ())):
             summary["fronts"] = fronts
         names = display_names(summary, self._labels.get("names", {}))
         flags = {state: flag for state, flag in self._labels.get("flags", {}).items() if state in names["states"]}
         return summary | {"names": names, "flags": flags}
+
+    def _add_crises(self, summary: Data, folder: Path) -> None:
+        counts = count_crises(folder, summary["focus"])
+        summary |= {"crisis_totals": crisis_totals(counts, summary["focus"]), "runs_with": runs_with(folder)}
+        if nuclear_wars := count_nuclear_wars(folder, self._labels.get("great_powers", ())):
+            summary["runs_with"]["nuclear_powers_fight"] = nuclear_wars
+        summary["gravest_appeals"] = gravest_appeals(counts, summary, self._labels.get("wars", {}))
+        summary["crisis_courses"] = crisis_courses(counts, summary)
+        summary |= own_crisis(counts, summary, summary.get("own", {}).get("events", []))
 
     def _appeals(self, sound: int) -> list[Data]:
         """Return the outcomes of each crisis, ordered by the date it was first raised."""

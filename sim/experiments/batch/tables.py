@@ -12,6 +12,7 @@ import numpy as np
 import polars as pl
 
 from sim.experiments.batch.columns import dates, plain, where, where_by_column, words, words_by_column
+from sim.experiments.batch.data_dictionary import REACTIONS
 from sim.experiments.batch.fronts.columns import front_columns
 from sim.experiments.batch.statistics import STATISTICS, members_at_end
 from sim.results.crisis_answers import (
@@ -50,8 +51,6 @@ YEARLY = (
     "members_lost",
 )
 """The statistics of a year that `series` holds, as `sim.rules.world.tables.log.YEARS` defines them."""
-REACTIONS = ("none", "withdrew", "held", "pressed_on")
-"""An attacker's reaction to a council's answer, in the order of `kinds.ESCALATIONS`."""
 SEAT_SERIES = ("opinion", "grievance", "stability")
 
 

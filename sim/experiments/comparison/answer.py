@@ -21,7 +21,8 @@ from sim.experiments.comparison.outcomes import COUNT, NOTABLE, SHARE, Outcome
 from sim.experiments.comparison.story.questions import own_questions
 from sim.experiments.comparison.story.story import Story, interval_words
 from sim.experiments.comparison.story.wording import Wording
-from sim.experiments.formatting.numbers import humanise, percentage
+from sim.experiments.formatting.numbers import percentage
+from sim.experiments.grid.sizes import plain_name
 from sim.narration.names import sentence_case
 from sim.utils.language.messages import Message
 from sim.utils.language.translation import ENGLISH, format_number, translate, translate_plural
@@ -33,14 +34,6 @@ LIKELIEST = Message("Likeliest ending: “{title}” ({after} %, from {before} %
 HALF_A_MEMBER = 0.5
 ENDING = "Ending: "
 """The start of the title of an ending as an outcome."""
-ASSUMPTIONS = {
-    "deterrence": "strength of deterrence",
-    "estrangement": "reaction of a patron to a client that turns away",
-    "tie": "reasons to leave an alliance",
-    "hold": "hold of a government on power",
-    "course": "limit at which a state leaves its recorded course",
-}
-"""What an assumed parameter stands for, by the first word of its name."""
 
 
 def summaries_of(out: Path, comparison: Data) -> dict[str, Data]:
@@ -235,7 +228,7 @@ class _Comparison:
         if self.language != ENGLISH:  # the rest is about the English tables below
             return
         assumed = [one["parameters"][0] for one in self.explained.get("assumptions", ()) if one["name"] in names]
-        if links := [*dict.fromkeys(ASSUMPTIONS.get(name.partition("_")[0], humanise(name)) for name in assumed)]:
+        if links := [*dict.fromkeys(map(plain_name, assumed))]:
             yield f"This rests on the assumed {', and the assumed '.join(links[:2])}."
         has_changes = any(one.is_clear for one in outcomes)
         if has_changes and {"paths", "causes"}.isdisjoint(self.explained) and self.before:

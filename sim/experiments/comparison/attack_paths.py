@@ -13,6 +13,8 @@ from sim.rules.vocab.calendar import NEVER
 LEAST_LOGITS = 0.1
 """The smallest difference in a motive that counts."""
 YEAR = 366
+WEIGHTS = {"deterrence": "deterrence_weight", "estrangement": "estrangement_force", "character": "character_force"}
+"""The motives of an attack whose weights are assumed. The others are fitted."""
 LAW = frozenset({"amend", "propose_amendment", "force", "sign_force", "create", "found", "in_force"})
 """The effects that change what an organisation may do."""
 
@@ -65,7 +67,7 @@ def attack_path(search: PairSearch, attack: Attack, event: str = "") -> Path | N
         if path is not None:
             plain = ATTACK_MOTIVES.get(motive, ("", ""))[gap > 0.0].format(search.name(attacker), search.name(target))
             step = f"motive of {who}: {motive} {size}" + f" ({chances})" * (is_logged or attack.is_war)
-            return extend(path, step, SO + plain if motive in ("deterrence", "prospects") else plain)
+            return extend(path, step, SO + plain if motive in ("deterrence", "prospects") else plain, WEIGHTS.get(motive, ""))
     return None
 
 
@@ -132,15 +134,16 @@ def home_path(search: PairSearch, state: str, day: int, side: int) -> Path | Non
     causes = rows[(rows["kind"] == kinds.E_RISK_CAUSE) & (rows["day"] == day) & (rows["detail"] == history.OF_IMPOSITION)]
     if search.runs[side].names.state(state) in causes["who"]:
         if path := search.recent(day, day, lambda one: one.side == side and one.reach.subject == state):
-            return extend(path, f"the government of {search.name(state)} was imposed from abroad")
+            return extend(path, f"the government of {search.name(state)} was imposed from abroad", size="imposed_rising")
     if path := search.through_term(Term("on_course", (state,)), day):
         step = "off that course, its crises at home lose their recorded dates and are drawn by chance"
         return extend(path, step, f"{search.name(state)} has left its recorded course, so its crises come by chance")
     terms = [Term(word, (state,), -1) for word in ("legitimacy", "stability", "gdp")]
     path = search.through_terms([*terms, Term("democracy", (state,))], day, side)
+    size = next((f"hold_{word}" for word in ("legitimacy", "stability") if path and path[-1].lower().startswith(word)), "")
     path = path or search.recent(day - 1, 2 * YEAR, lambda one: one.side == side and _is_upheaval(one, state))
     step = f"the risk of a crisis at home in {search.name(state)} is {'higher' if side else 'lower'}"
-    return extend(path or search.edited(["hold"]), step, "")
+    return extend(path or search.edited(["hold"]), step, "", size)
 
 
 def _is_crisis_of(influence: Influence, states: Sequence[str]) -> bool:

@@ -40,13 +40,17 @@ SO = ", so "
 
 
 class Step(str):
-    """A step of a path, which also has `plain` words without numbers. They are empty if the step before says more."""
+    """A step of a path, which also has `plain` words without numbers. They are empty if the step before says more.
+
+    `size` is the assumed parameter that sets how strong the step is, if one does.
+    """
 
     plain: str
+    size: str
 
-    def __new__(cls, text: str, plain: str = "") -> Self:
+    def __new__(cls, text: str, plain: str = "", size: str = "") -> Self:
         step = super().__new__(cls, text)
-        step.plain = plain
+        step.plain, step.size = plain, size
         return step
 
 
@@ -56,3 +60,8 @@ def cause_in(path: Sequence[str]) -> str:
     *earlier, last = filter(None, texts)
     text = earlier[-1].removeprefix(SO) + last if last.startswith(SO) else last
     return f"{text[0].upper()}{text[1:]}."
+
+
+def sizes_in(path: Sequence[str]) -> tuple[str, ...]:
+    """Return the assumed sizes on a path, from the change onwards."""
+    return tuple(dict.fromkeys(step.size for step in path if isinstance(step, Step) and step.size))

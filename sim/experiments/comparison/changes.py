@@ -16,7 +16,7 @@ from sim.scenario.merging.crisis_defaults import derived_keys
 from sim.scenario.merging.levers import LEVER_EVENTS
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.merging.voting import AMENDMENT, CRISIS_MATTERS, amendments_in
-from sim.scenario.models.charters import Charter
+from sim.scenario.models.charters import Charter, Vote
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import RULERS, Leader
 from sim.scenario.models.effects.organisations import Amend
@@ -91,9 +91,8 @@ def scenario_changes(first: Scenario, second: Scenario) -> list[Change]:
 
 def _rule_from_founding(first: Scenario, second: Scenario, before: Data, after: Data, *events: Data) -> list[Change]:
     """Return one change for what `voting` does to a charter without a `start`, and take its parts out of the dumps."""
-    rules = [
-        {str(one.organisations[one.focus].charter.votes[matter].rule) for matter in CRISIS_MATTERS} for one in (first, second)
-    ]
+    tables = (one.organisations[one.focus].charter.votes for one in (first, second))
+    rules = [{str(votes.get(matter, Vote()).rule) for matter in CRISIS_MATTERS} for votes in tables]
     if first.focus != second.focus or rules[0] == rules[1] or len(rules[0]) + len(rules[1]) > 2:
         return []
     for own, dump, of_events in zip(rules, (before, after), events, strict=True):

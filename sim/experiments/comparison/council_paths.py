@@ -15,6 +15,7 @@ from sim.narration.levers import summarise_force
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.parameters import PARAMETERS
 
 ADOPTED = (kinds.VERDICTS.index("adopted"), kinds.VERDICTS.index("adopted_limited"))
 BALLOTS = {"yes": "votes yes", "no": "votes no", "abstain": "abstains"}
@@ -72,7 +73,7 @@ class SharedCrisis:
         step = next(
             (words[holding] for words, *pair in zip(BY_FORCE, *merits, strict=True) if pair[holding] > pair[1 - holding]), ""
         )
-        return extend(law_path(self.search, organisation, self.day), step) if step else None
+        return extend(law_path(self.search, organisation, self.day), step, size="standby_share") if step else None
 
     def _mandate_path(self, organisation: str) -> Path | None:
         """Return the path through troops that both runs grant, but whose motion was reduced under only one of their laws."""
@@ -88,7 +89,7 @@ class SharedCrisis:
         if holdout := int((second, first)[stronger].ruling["holdout"]):
             state = search.runs[1 - stronger].names.states[holdout - 1]
             step += f", as {state} {'no longer blocks' if stronger else 'would block'} the whole"
-        return extend(law_path(search, organisation, int(second.ruling["day"])), step, BY_REDUCTION[stronger])
+        return extend(law_path(search, organisation, int(second.ruling["day"])), step, BY_REDUCTION[stronger], "amend_burden")
 
     def _loses_ground(self, side: int) -> bool:
         defeats = (one.row for one in self.search.runs[side].milestones if one.category == DEFEAT)
@@ -134,7 +135,8 @@ class SharedCrisis:
         passed = second if second.ruling["verdict"] in ADOPTED else first
         result = f"{motion} {'passes' if passed is second else 'fails'}"
         if law is not None and (passed.ruling["no"] > 0 or _choices(search, first, 0) == _choices(search, second, 1)):
-            return extend(law, f"under the other voting rule, {result}", BY_RULE[passed is second])
+            size = _weight_of_objection(first if passed is second else second)
+            return extend(law, f"under the other voting rule, {result}", BY_RULE[passed is second], size)
         return extend(self._vote_path(organisation, day, first, second) or law, result, "")
 
     def _seats_path(self, organisation: str, day: int) -> Path | None:
@@ -162,7 +164,9 @@ class SharedCrisis:
                 path = self._vote_motive_path(organisation, day, voter, motive)
             why = f" (motive {humanise(motive)} {gaps[motive]:+.1f})" * (abs(gaps[motive]) >= LEAST_LOGITS)
             step = f"vote of {search.name(voter)}: {after[voter]} instead of {before[voter]}{why}"
-            paths.append(extend(path, step, f"{SO}{search.name(voter)} {BALLOTS.get(after[voter], 'stays away')}"))
+            paths.append(
+                extend(path, step, f"{SO}{search.name(voter)} {BALLOTS.get(after[voter], 'stays away')}", _weight_of(motive))
+            )
         return shortest(paths)
 
     def _vote_motive_path(self, organisation: str, day: int, voter: str, motive: str) -> Path | None:
@@ -251,6 +255,17 @@ def _other_motion(first: Ruling | None, second: Ruling | None) -> str:
     return f"the council considers {_motion(second)} instead of {_motion(first)}"
 
 
+def _weight_of(motive: str) -> str:
+    """Return the parameter that weighs a motive of a vote, or "" if it has none of its own."""
+    return next((one.name for one in PARAMETERS if one.name in (f"vote_{motive}", f"{motive}_vote")), "")
+
+
+def _weight_of_objection(ruling: Ruling) -> str:
+    """Return the weight of the motive that counts most with those who vote against a motion."""
+    noes = ruling.votes[ruling.votes["choice"] == kinds.CHOICES.index("no")]
+    return _weight_of(min(kinds.VOTE_TERMS, key=lambda motive: noes[f"term_{motive}"].sum())) if len(noes) else ""
+
+
 def _gist(ruling: Ruling) -> tuple[int, int, bool]:
     return int(ruling.ruling["instrument"]), int(ruling.ruling["reason"]), ruling.ruling["verdict"] in ADOPTED
 
@@ -299,7 +314,8 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
         terms = turn_terms(search, state, leader) if is_turn else strength_terms(leader, -1)
         motive = f"its turn from {search.name(leader)}" if is_turn else f"the decline of {search.name(leader)}"
         if path := search.through_terms(terms, int(row["day"]), side):
-            return extend(path, f"membership motive of {search.name(state)}: {motive}, {row['value']:+.1f} in log-odds", "")
+            step = f"membership motive of {search.name(state)}: {motive}, {row['value']:+.1f} in log-odds"
+            return extend(path, step, "", "tie_turn" if is_turn else "tie_decline")
     terms = [Term("grievance_with", seat, away), Term("opinion", seat, -away), Term("credibility", (organisation,), -away)]
     terms += [
         Term("affinity", (state, leader), -away),
@@ -313,9 +329,8 @@ def seat_path(search: PairSearch, milestone: Milestone, side: int) -> Path | Non
     path = search.recent(day, 3 * YEAR, lambda one: one.side == side and one.reach.subject == state)
     if path is not None:
         return extend(path, "a new leader reconsiders the state's memberships")
-    return extend(
-        law_path(search, organisation, day, 3 * YEAR), f"{search.name(state)} decides under another law of {organisation}"
-    )
+    step = f"{search.name(state)} decides under another law of {organisation}"
+    return extend(law_path(search, organisation, day, 3 * YEAR), step, size="treaty_obligations")
 
 
 def _latest_fall(search: PairSearch, state: str, day: int, side: int) -> Milestone | None:

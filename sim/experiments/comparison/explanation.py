@@ -3,7 +3,6 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import asdict
 from datetime import date
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -20,14 +19,14 @@ from sim.experiments.batch.parquet import read_table
 from sim.experiments.batch.request import FORMAT, json_text, sampled_inputs
 from sim.experiments.batch.serialisation import as_data
 from sim.experiments.comparison.answer import comparison_answers, summaries_of
-from sim.experiments.comparison.assumptions import AssumptionCheck, Headline
+from sim.experiments.comparison.assumptions import assumptions
 from sim.experiments.comparison.batches import ComparedBatches
-from sim.experiments.comparison.chain import Consequence, Pair, Tally, consequences, tallies, typical_pair, unmatched
+from sim.experiments.comparison.chain import Consequence, Pair, consequences, tallies, typical_pair, unmatched
 from sim.experiments.comparison.changes import Change, changed_events, english, scenario_changes
 from sim.experiments.comparison.differences import COMPARISON_TABLES, CONSEQUENCES_DATA, MEMBER
 from sim.experiments.comparison.findings import Findings, all_findings, chain_name, labels_of
 from sim.experiments.comparison.influences import TheChange
-from sim.experiments.comparison.milestones import MOVED, Key, MilestoneReader
+from sim.experiments.comparison.milestones import MOVED, MilestoneReader
 from sim.experiments.comparison.outcome_names import A_QUESTION, CRISES, NamedOutcome
 from sim.experiments.comparison.pair_search import CONDITION
 from sim.experiments.comparison.paths import search_pair
@@ -39,15 +38,12 @@ from sim.experiments.comparison.tracing import Question, about_expression, about
 from sim.experiments.formatting.tables import as_markdown
 from sim.experiments.grid.parts import Grid
 from sim.experiments.grid.table import interval_block, tidy_csv
-from sim.experiments.sweep.worker import PointSimulator
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.readings import AT_DAY, AT_END
 from sim.scenario.build import Start
 from sim.scenario.models.readings import readings_of
 from sim.utils.atomic_files import write_atomically
 
-MOST_CONTROLS = 100
-"""The most pairs without a difference that are simulated again to test an assumed link."""
 Data = dict[str, Any]
 
 
@@ -109,8 +105,7 @@ def explain_comparison(
             explained["paths"] = {key: as_data(answer) for key, answer in traces.items()}
             for entry in explained["chain"]:
                 entry["is_consequence"] = not entry["is_change"] and bool(traces[chain_name(entry["key"])].steps)
-            checked = _assumptions(Findings(comparison, explanation, other), batches, pairs[name], stored)
-            explanation["others"][name]["assumptions"] = [*checked]
+            explained["assumptions"] = [*assumptions(Findings(comparison, explanation, other), batches)]
     answers = comparison_answers(comparison, explanation, summaries_of(out, comparison))
     summary = with_answers(comparison_summary(comparison, all_findings(comparison, explanation)), answers)
     is_treaty = any(changes_treaty(one["changes"]) for one in explanation["others"].values())
@@ -231,7 +226,8 @@ def _questions(
         named = batches.outcomes[outcome.name]
         is_told = named.kind != A_QUESTION or named.name in findings.question  # the events behind the others are traced
         if is_told and (read := _reading(named, batches.starts[findings.name])) is not None:
-            seeds, changes, _ = _outcome_headline(batches, (findings.first, findings.name), named)
+            seeds = read_table(batches.folders[findings.first] / "runs.parquet", ["seed"])["seed"].to_numpy()
+            changes = (batches.values(findings.name, named) - batches.values(findings.first, named)).to_numpy()
             yield outcome.name, Question(seeds[changes * outcome.value > 0].tolist(), about_expression(*read))
 
 
@@ -251,61 +247,3 @@ def _reading(outcome: NamedOutcome, start: Start) -> tuple[str, int] | None:
     if outcome.name.startswith(MEMBER) and (focus := int(start.space.world.now["focus"][0])) >= 0:
         return f"member({outcome.name.removeprefix(MEMBER)}, {start.names.organisations[focus]})", NEVER
     return None
-
-
-def _assumptions(
-    findings: Findings, batches: ComparedBatches, pairs: Sequence[Pair], stored: StoredMilestones | None
-) -> Iterator[Data]:
-    """Yield each assumed link through which a clear answer or a main result passes."""
-    names = findings.first, findings.name
-    check = AssumptionCheck([batches.starts[name] for name in names], min(len(pairs), MOST_CONTROLS))
-    chain, simulated = {outcome.name: entry for entry, outcome in findings.chain()}, _SimulatedMilestones()
-    for outcome in (one for one in (*findings.asked, *findings.headlines()) if one.is_clear):
-        if outcome.name in chain:
-            tally = next(one for one in tallies(pairs, stored) if chain_name(one.key) == outcome.name)
-            headline, event = _milestone_headline(tally, simulated), chain[outcome.name]["event"]
-            option = event if event in batches.crisis_outcomes else None
-        else:
-            named = batches.outcomes.get(outcome.name)
-            if named is None:
-                continue
-            headline, option = _outcome_headline(batches, names, named), outcome.name
-        for dependence in check.dependences(headline):
-            yield {"name": outcome.name, "outcome": option, **as_data(dependence)}
-
-
-class _SimulatedMilestones:
-    """Simulates each run once, however many milestones are asked about."""
-
-    def __init__(self) -> None:
-        self._readers: dict[int, MilestoneReader] = {}
-        self._keys: dict[tuple[int, int], set[Key] | None] = {}
-
-    def occurrences(self, key: Key, start: Start, seeds: Sequence[int]) -> np.ndarray:
-        """Return 1 for each seed whose run has a milestone, 0 for the others, and NaN for a failed run."""
-        if id(start) not in self._readers:  # the reader keeps the scenario alive, so its id stays unique
-            self._readers[id(start)] = MilestoneReader(start)
-        for seed in (seed for seed in seeds if (id(start), seed) not in self._keys):
-            milestones = self._readers[id(start)].milestones(seed)
-            self._keys[id(start), seed] = None if milestones is None else {one.key for one in milestones}
-        return np.array([np.nan if (keys := self._keys[id(start), seed]) is None else key in keys for seed in seeds], float)
-
-
-def _milestone_headline(tally: Tally, simulated: _SimulatedMilestones) -> Headline:
-    """Return the difference in whether a milestone occurs."""
-    first, second = np.minimum(tally.counts, 1.0)
-    return Headline(tally.seeds, second - first, partial(simulated.occurrences, tally.key))
-
-
-def _outcome_headline(batches: ComparedBatches, names: tuple[str, str], outcome: NamedOutcome) -> Headline:
-    """Return the difference in an outcome, for the seeds that have it in both batches."""
-    seeds = read_table(batches.folders[names[0]] / "runs.parquet", ["seed"])["seed"].to_numpy()
-    changes = (batches.values(names[1], outcome) - batches.values(names[0], outcome)).to_numpy()
-    derived = [one for one in batches.crisis_outcomes.values() if one.column == outcome.column]
-
-    def measure(start: Start, chosen: Sequence[int]) -> np.ndarray:
-        runs = PointSimulator.of(start, None, derived).runs(np.array(chosen, np.uint64))
-        # No run has an ending that its scenario lacks.
-        return runs[outcome.column].to_numpy().astype(float) if outcome.column in runs.columns else np.zeros(len(chosen))
-
-    return Headline(seeds[np.isfinite(changes)], changes[np.isfinite(changes)], measure)

@@ -27,6 +27,8 @@ from sim.experiments.comparison.outcomes import (
 from sim.experiments.comparison.tables import is_clear
 from sim.experiments.formatting.numbers import percentage
 from sim.experiments.formatting.tables import Block
+from sim.experiments.grid.parts import Resized
+from sim.experiments.grid.sizes import resized_words
 
 Data = Mapping[str, Any]
 Entry = tuple[Data, Outcome]
@@ -119,16 +121,8 @@ class Findings:
             notes.append(self.path_sentence(outcome.name))
         elif outcome.is_clear and "paths" in self.explained:
             notes.append(NOT_TRACED)
-        for entry in self.explained.get("assumptions", ()):
-            if entry["name"] == outcome.name:
-                without = outcome._replace(value=entry["without"], low=None, high=None).difference()
-                options = [f"--vary {name}" for name in entry["parameters"]]
-                options += [f"--outcome {entry['outcome']}"] if entry["outcome"] else []
-                notes.append(
-                    f"This passes through the assumed parameter {entry['parameters'][0]}: without that link, the "
-                    f"difference is about {without}."
-                )
-                notes.append(f"To test it, sweep both scenarios with {' '.join(options)}")
+        for entry in (one for one in self.explained.get("assumptions", ()) if one["name"] == outcome.name):
+            notes += _assumption_notes(entry, outcome)
         unclear = "" if outcome.is_clear else ", no clear difference"
         years = {one.name: f" ({entry['date'][:4]})" for entry, one in self.chain() if entry["key"][0] == EVENT}
         outcome = outcome._replace(title=outcome.title + years.get(outcome.name, ""))
@@ -383,3 +377,15 @@ def titled_effects(comparison: Data, explanation: Data, stories: Data, most: int
         note += f" These are the {most} largest of {len(rows)}."
     head = ("outcome", *(scenario_title(explanation, name) for name in stories["changes"][1:3]), "interaction")
     return Block("The two changes, separated", note, head, [row for _, row in sorted(rows)[:most]])
+
+
+def _assumption_notes(entry: Data, outcome: Outcome) -> list[str]:
+    """Return what a result rests on, and how to test that. Before format 8, the link was switched off and not resized."""
+    text = f"This passes through the assumed parameter {entry['parameters'][0]}"
+    if "resized" in entry:
+        text += f": the difference in {entry['outcome']} is {resized_words(Resized(**entry['resized']))}"
+    elif "without" in entry:
+        without = outcome._replace(value=entry["without"], low=None, high=None).difference()
+        text += f": without that link, the difference is about {without}"
+    options = [f"--vary {name}" for name in entry["parameters"]] + [f"--outcome {entry['outcome']}"] * bool(entry["outcome"])
+    return [f"{text}.", f"To test it, sweep both scenarios with {' '.join(options)}"]

@@ -1,13 +1,12 @@
 """The outcomes of a comparison with their titles, in natural units, ranked by how much they change."""
 
-import math
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any, NamedTuple
 
 from sim.experiments.batch.answers.parts import OwnQuestion
 from sim.experiments.batch.measures import ENDING, QUESTION
 from sim.experiments.comparison.differences import MEMBER
-from sim.experiments.formatting.numbers import fixed, humanise, percentage
+from sim.experiments.formatting.numbers import fixed, format_difference, humanise, percentage
 from sim.narration.names import sentence_case
 
 SHARE, INDEX, COUNT = "share", "index", "count"
@@ -127,23 +126,6 @@ class StoredOutcome(NamedTuple):
 def only_side(question: Mapping[str, Any]) -> str:
     """Return `first` or `second` if only that scenario has answered a compared question, and otherwise ""."""
     return next((side for side in ("first", "second") if question["value"] is None and question[side] is not None), "")
-
-
-def format_difference(unit: str, value: float, low: float | None, high: float | None, decimals: int) -> str:
-    """Format a difference and its interval with signs. Shares are given in percentage points."""
-    factor, word = (100.0, " points") if unit == SHARE else (1.0, "")
-    if unit == SHARE:
-        decimals = 1 if 0 < abs(value) < 0.03 else 0
-    if low is None or high is None:
-        return f"{_signed(factor * value, decimals)}{word}"
-    if low > 0 or high < 0:  # an interval that excludes 0 must not be printed as touching it
-        decimals = max(decimals, min(decimals + 2, -math.floor(math.log10(2 * factor * min(abs(low), abs(high))))))
-    middle, start, end = (_signed(factor * number, decimals) for number in (value, low, high))
-    return f"{middle}{word} [{start}, {end}]"
-
-
-def _signed(value: float, decimals: int) -> str:
-    return f"{'+' if round(value, decimals) > 0 else ''}{fixed(value, decimals)}"
 
 
 def condition_sentence(entry_given: Mapping[str, Any], pairs: int, level: Callable[[float], str]) -> str:

@@ -70,9 +70,16 @@ def shortest(paths: Iterable[Path | None]) -> Path | None:
     return min(filter(None, paths), key=len, default=None)
 
 
-def extend(path: Path | None, step: str, plain: str | None = None) -> Path | None:
-    """Return a path with one more step, or None if there is no path. `plain` is as in `Step`, and by default the step itself."""
-    return None if path is None else (*path, Step(sentence_case(step), step if plain is None else plain))
+def extend(path: Path | None, step: str, plain: str | None = None, size: str = "") -> Path | None:
+    """Return a path with one more `Step`, or None if there is no path. `plain` is by default the step itself."""
+    return None if path is None else (*path, Step(sentence_case(step), step if plain is None else plain, size))
+
+
+def resting_on(path: Path | None, size: str) -> Path | None:
+    """Return a path whose last step has an assumed size, unless that step is the change itself or has one already."""
+    if path and isinstance(last := path[-1], Step):
+        return (*path[:-1], Step(last, last.plain, last.size or size))
+    return path
 
 
 class PairSearch:

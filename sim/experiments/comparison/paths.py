@@ -8,7 +8,7 @@ from sim.experiments.comparison.attack_paths import YEAR, Attack, attack_path, h
 from sim.experiments.comparison.council_paths import SharedCrisis, crisis_of, seat_path
 from sim.experiments.comparison.influences import TheChange
 from sim.experiments.comparison.milestones import COURSE, CRISIS, DEFEAT, DISPUTE, GOVERNMENT, HELP, MEMBERSHIP, MOVED, Milestone
-from sim.experiments.comparison.pair_search import CONDITION, PairSearch, Path, Term, extend, shortest, terms_in
+from sim.experiments.comparison.pair_search import CONDITION, PairSearch, Path, Term, extend, resting_on, shortest, terms_in
 from sim.experiments.comparison.run_record import RunRecord
 from sim.rules.vocab import history, kinds
 from sim.scenario.bytecode.expression_parser import parsed
@@ -186,11 +186,12 @@ def _result_path(search: PairSearch, crisis: Milestone | None, side: int, organi
 def _course_path(search: PairSearch, milestone: Milestone, state: str, patron: str) -> Path | None:
     day = milestone.day
     if patron:
-        return search.through_term(Term("on_course", (patron,)), day + 1)
+        return resting_on(search.through_term(Term("on_course", (patron,)), day + 1), "course_contagion")
     path = search.recent(day, 0, lambda one: one.reach.subject == state)
     if path is None and milestone.row is not None and milestone.row.detail == history.TURNED:
         patrons = search.runs[1].start.scenario.patrons or ()
-        path = search.through_terms((Term("affinity", (state, one)) for one in patrons if one != state), day + 1, 1)
+        turns = (Term("affinity", (state, one)) for one in patrons if one != state)
+        path = resting_on(search.through_terms(turns, day + 1, 1), "course_tolerance")
     return path or search.edited(["government", "regime", "democracy", "course"], [state])
 
 

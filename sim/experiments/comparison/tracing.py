@@ -5,7 +5,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
-from sim.experiments.comparison.causes import cause_in
+from sim.experiments.comparison.causes import cause_in, sizes_in
 from sim.experiments.comparison.influences import TheChange
 from sim.experiments.comparison.milestones import Key
 from sim.experiments.comparison.pair_search import PairSearch, Path
@@ -38,6 +38,8 @@ class Trace(NamedTuple):
     """The pairs with these steps, apart from their numbers."""
     cause: str = ""
     """The nearest cause among the steps, in plain words."""
+    sizes: tuple[str, ...] = ()
+    """The assumed parameters that the steps pass through."""
 
 
 def about_milestone(key: Key, side: int) -> Callable[[PairSearch], Path | None]:
@@ -78,4 +80,4 @@ def commonest(paths: Mapping[int, Path | None]) -> Trace:
     whole, last = Counter(shapes.values()), Counter(shape[-1] for shape in shapes.values())
     seed = max(shapes, key=lambda one: (last[shapes[one][-1]], whole[shapes[one]], -len(shapes[one])))
     path = paths[seed] or ()
-    return Trace(tuple(map(str, path)), seed, len(paths), len(shapes), whole[shapes[seed]], cause_in(path))
+    return Trace(tuple(map(str, path)), seed, len(paths), len(shapes), whole[shapes[seed]], cause_in(path), sizes_in(path))

@@ -1,5 +1,6 @@
 """Format estimates and identifiers for the cells of a table."""
 
+import math
 from collections.abc import Mapping
 from typing import Any
 
@@ -37,3 +38,20 @@ def fixed(value: float, decimals: int) -> str:
 def humanise(word: str) -> str:
     """Return an identifier with spaces in place of underscores."""
     return word.replace("_", " ")
+
+
+def format_difference(unit: str, value: float, low: float | None, high: float | None, decimals: int) -> str:
+    """Format a difference and its interval with signs. Shares are given in percentage points."""
+    factor, word = (100.0, " points") if unit == "share" else (1.0, "")
+    if unit == "share":
+        decimals = 1 if 0 < abs(value) < 0.03 else 0
+    if low is None or high is None:
+        return f"{_signed(factor * value, decimals)}{word}"
+    if low > 0 or high < 0:  # an interval that excludes 0 must not be printed as touching it
+        decimals = max(decimals, min(decimals + 2, -math.floor(math.log10(2 * factor * min(abs(low), abs(high))))))
+    middle, start, end = (_signed(factor * number, decimals) for number in (value, low, high))
+    return f"{middle}{word} [{start}, {end}]"
+
+
+def _signed(value: float, decimals: int) -> str:
+    return f"{'+' if round(value, decimals) > 0 else ''}{fixed(value, decimals)}"

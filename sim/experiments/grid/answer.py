@@ -1,6 +1,6 @@
 """Put a grid's rows into words: its question, its headline, where the designs differ, and what that rests on."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 import polars as pl
@@ -10,7 +10,8 @@ from sim.experiments.batch.crisis_outcomes import PREFIX
 from sim.experiments.formatting.numbers import percentage
 from sim.experiments.grid.designs import is_of_treaty
 from sim.experiments.grid.estimates import CHAIN, LOST, MONEY, Sample, difference, measures_of
-from sim.experiments.grid.parts import SHARE, Cell, Grid, Measure, Row, World
+from sim.experiments.grid.parts import SHARE, Assumption, Cell, Grid, Measure, Row, World
+from sim.experiments.grid.sizes import plain_name, resized_words
 from sim.experiments.grid.table import CellRuns, row_of
 from sim.narration.names import sentence_case
 from sim.narration.phrases import with_article
@@ -23,11 +24,11 @@ LEAST_SAVING = 0.1
 """The share of the best design's cost that another must save to be named beside it."""
 LEAST_REFUSAL, SURE_REFUSAL = 0.1, 0.9
 ASSUMED = {
-    "members_end": ("Membership", "treaty_obligations", "the weight of obligations"),
-    "defence_adopted": ("The council's answer", "vote_abstain_band", "how readily a doubter abstains"),
-    LOST: ("The worth of the force", "standby_share", "the share of an army that can leave at once"),
+    LOST: ("The worth of the force", "standby_share"),
+    "members_end": ("Membership", "treaty_obligations"),
+    "defence_adopted": ("The council's answer", "vote_abstain_band"),
 }
-"""For a measure that differs, the assumed parameter that enters it most directly."""
+"""For each link of the chain, the assumed size that enters it most directly."""
 
 
 def build_grid(
@@ -35,7 +36,6 @@ def build_grid(
     groups: Sequence[Group],
     runs: int,
     asked: Mapping[Measure, str],
-    command_for: Callable[[str], str] | None = None,
 ) -> Grid:
     """Return the answer of a grid.
 
@@ -44,7 +44,6 @@ def build_grid(
         groups: Its rows.
         runs: The number of runs in each cell.
         asked: The user's own measures, with their columns.
-        command_for: Returns the command that repeats the grid at half and at twice a parameter's value, or "".
     """
     measures = measures_of(worlds.values()) | {one.name: one for one in asked}
     columns = {one.name: column for one, column in asked.items()}
@@ -59,15 +58,9 @@ def build_grid(
     shown = [
         name for name in dict.fromkeys((*columns, *CHAIN)) if any(name in cell.figures for row in rows for cell in row.cells)
     ]
-    grid = Grid(_question(worlds, rows, runs), "", dict(worlds), measures, shown, sound, [], [], ranks)
+    grid = Grid(_question(worlds, rows, runs), "", dict(worlds), measures, shown, sound, ranks)
     headline = _best_design(grid) if ranks else _effect(grid) if is_pair else _extremes(grid)
-    notes, commands = ["The scenarios have different crises: compare within each."] * (len(worlds) > 1 and bool(paths)), []
-    for subject, parameter, meaning in _assumed(grid, paths):
-        if command_for and (command := command_for(parameter)):
-            notes.append(f"{subject} rests on an assumption, {meaning}. To halve and double it:")
-            commands.append(command)
-            break
-    return replace(grid, headline=headline, rows=rows, notes=notes, commands=commands)
+    return replace(grid, headline=headline, rows=rows, assumption=_assumption(rows, paths, ranks))
 
 
 def _question(worlds: Mapping[str, World], rows: Sequence[Row], runs: int) -> str:
@@ -77,13 +70,33 @@ def _question(worlds: Mapping[str, World], rows: Sequence[Row], runs: int) -> st
     return f"{subject}{f' under {counted(designs, noun)}' if designs > 1 else ' side by side'}: {counted(runs, 'run')} of each"
 
 
-def _assumed(grid: Grid, paths: set[str]) -> Iterator[tuple[str, str, str]]:
-    """Yield the entries of `ASSUMED` whose measure differs clearly and whose lever is varied."""
+def _assumption(rows: Sequence[Row], paths: set[str], ranks_designs: bool) -> Assumption | None:
+    """Return the size behind the first of `ASSUMED` that a varied lever clearly changes, in the cell that differs most."""
     levers = {LOST: any(path.startswith(("force", "units")) for path in paths), "defence_adopted": "voting" in paths}
-    for name in (LOST, "members_end", "defence_adopted") if any(map(is_of_treaty, paths)) else ():
-        figures = (cell.figures[name] for row in grid.rows for cell in row.cells if name in cell.figures)
-        if levers.get(name, True) and any(figure.direction for figure in figures):
-            yield ASSUMED[name]
+    for name in (name for name in ASSUMED if levers.get(name, any(map(is_of_treaty, paths)))):
+        changes = {
+            (number, place): figure.change or 0.0
+            for number, row in enumerate(rows)
+            for place, cell in enumerate(row.cells)
+            if (figure := cell.figures.get(name)) and figure.direction
+        }
+        gain = (lambda change: -change) if name == LOST and ranks_designs else abs
+        if changes:
+            return Assumption(ASSUMED[name][1], name, *max(changes, key=lambda cell: gain(changes[cell])))
+    return None
+
+
+def notes_of(grid: Grid) -> Iterator[str]:
+    """Yield what limits the answer."""
+    if len(grid.worlds) > 1 and len(grid.rows[0].cells) > 1:
+        yield "The scenarios have different crises: compare within each."
+    if one := grid.assumption:
+        row = grid.rows[one.row]
+        yield f"{ASSUMED[one.measure][0]} rests on the assumed {plain_name(one.parameter)}."
+        if one.resized:
+            where = f"In {row.label}, " * (len(grid.rows) > 1)
+            what = f"“{row.cells[one.cell].design}” changes {'the losses' if one.measure == LOST else 'it'}"
+            yield f"{where}{what} by {resized_words(one.resized)}."
 
 
 def _effect(grid: Grid) -> str:

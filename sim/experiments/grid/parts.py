@@ -120,6 +120,29 @@ class Row:
 
 
 @dataclass(frozen=True)
+class Resized:
+    """A difference, with its interval, at half, once and twice an assumed size, on the first `pairs` seeds."""
+
+    parameter: str
+    unit: str
+    pairs: int
+    sizes: list[float]
+    changes: list[tuple[float | None, float | None, float | None]]
+
+
+@dataclass(frozen=True)
+class Assumption:
+    """The assumed size behind a measure's difference in one cell, and the command that varies it in all."""
+
+    parameter: str
+    measure: str
+    row: int
+    cell: int
+    command: str = ""
+    resized: Resized | None = None
+
+
+@dataclass(frozen=True)
 class Grid:
     """The answer. With `ranks_designs` it is about the best treaty, and otherwise about the chain from appeal to outcome."""
 
@@ -130,9 +153,8 @@ class Grid:
     shown: list[str]
     """The measures of the chain's table."""
     rows: list[Row]
-    notes: list[str]
-    commands: list[str]
     ranks_designs: bool = False
+    assumption: Assumption | None = None
 
     def failures(self) -> Iterator[str]:
         """Yield a sentence for each cell that could not be simulated."""

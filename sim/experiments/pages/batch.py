@@ -8,18 +8,14 @@ from typing import Any
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.parts import Answer
 from sim.experiments.batch.commands import AGAIN, command_of, compare_command, on_page, stored_batch, watch_command
-from sim.experiments.batch.council.findings import has_findings
 from sim.experiments.batch.layout import SCENARIO_COPY
-from sim.experiments.batch.render import blocks, classes_of, dated_appeals, headline
+from sim.experiments.batch.render import blocks, headline, table_of_crises
 from sim.experiments.formatting.charts import Point, time_series_chart
-from sim.experiments.formatting.numbers import percentage
 from sim.experiments.pages.answer import Flags, banner, membership, pictures
 from sim.experiments.pages.document import document, folded, font_style, paragraph, paths_note, reproduction, table, text
-from sim.experiments.pages.headline import crisis_label, target_label
 from sim.rules.vocab.number_format import percent
 from sim.scenario.origin_note import MARK
 from sim.scenario.reader.discovery import MAIN_FILE
-from sim.utils.intervals import share
 
 INDICES = ("credibility", "cohesion", "interoperability")
 LEAST_SHARE = 0.005
@@ -31,8 +27,6 @@ METHOD = (
     "advances are medians. A sentence without an adverb holds in at least nine cases of ten, and one with “usually” in more "
     "than half."
 )
-FEW_RUNS = 30
-"""A share among fewer runs than this is shown with its interval."""
 
 
 def batch_page(
@@ -90,8 +84,10 @@ def batch_details(summary: dict[str, Any]) -> list[str]:
     note = "Share of runs in which a state is a member at the end of a year, with its 95 % interval."
     years = _drawings("Membership", note, membership_charts(summary))
     years += _drawings("The organisation over the years", "Means on the last day of a year, from 0 to 1.", yearly_charts(summary))
-    tables = paragraph("under", f"{headline(summary)}.", METHOD) + "".join(map(table, blocks(summary)))
-    return [folded("All crises", _answers(summary)), folded("Year by year", years), folded("All tables, with intervals", tables)]
+    crises = table_of_crises(summary)
+    tables = paragraph("under", f"{headline(summary)}.", METHOD) + "".join(table(one) for one in blocks(summary) if one != crises)
+    parts = {"All crises": table(crises) if crises.rows else "", "Year by year": years, "All tables, with intervals": tables}
+    return [folded(*part) for part in parts.items()]
 
 
 def membership_charts(summary: dict[str, Any]) -> dict[str, str]:
@@ -120,44 +116,6 @@ def _drawings(title: str, note: str, drawn: Mapping[str, str]) -> str:
     if not drawn:
         return ""
     return f'<section><h2>{title}</h2><p class="note">{note}</p><div class="courses">{"".join(drawn.values())}</div></section>'
-
-
-def _answers(summary: dict[str, Any]) -> str:
-    """Render the appeals table, shaded by the lower bound of each share, so that a rare crisis does not look certain."""
-    rows, classes = [], classes_of(summary["appeals"])
-    for day, entry in dated_appeals(summary):
-        asked = entry["asked"]["runs"]
-        cells = []
-        for _, words in classes:
-            hits = sum(entry["granted"].get(word, {"runs": 0})["runs"] for word in words)
-            cells.append(_share_cell(hits, asked))
-        who = (day, crisis_label(summary, entry), target_label(summary, entry), entry["organisation"])
-        told = "".join(f"<td>{escape(str(cell))}</td>" for cell in who)
-        rows.append(f'<tr>{told}<td class="n">{percentage(entry["asked"]["value"])} % ({asked:,})</td>{"".join(cells)}</tr>')
-    if not rows:
-        return ""
-    dated = "usual date" if has_findings(summary) else "first raised in any run"
-    names = (dated, "crisis", "about", "council", "in runs", *(name for name, _ in classes))
-    head = "".join(f'<th scope="col">{name}</th>' for name in names)
-    note = (
-        "Share of runs in which the crisis came before a council, raised by the state concerned or offered by a "
-        "member; then, among those runs, the strongest measure granted. Brackets give the number of runs and "
-        f"the 95 % intervals of crises with fewer than {FEW_RUNS}. The shading follows the lower end of the interval."
-    )
-    return (
-        '<section><h2>Crises brought before a council, and their outcomes</h2><div class="wide" tabindex="0" '
-        f'role="region" aria-label="Appeals and answers"><table><caption>{note}</caption><thead><tr>{head}'
-        f"</tr></thead><tbody>{''.join(rows)}</tbody></table></div></section>"
-    )
-
-
-def _share_cell(hits: int, runs: int) -> str:
-    """Render a share of some runs as a shaded cell."""
-    if not hits:
-        return '<td class="cell" style="--share:0"></td>'
-    estimate = share(hits, runs)
-    interval = f"<small>[{percentage(estimate.low)}, {percentage(estimate.high)}]</small>" if runs < FEW_RUNS else ""
-    return f'<td class="cell" style="--share:{estimate.low:.2f}">{percentage(estimate.value)}&nbsp;%{interval}</td>'
 
 
 def _numbers(estimate: Mapping[str, Any]) -> tuple[float, float, float]:

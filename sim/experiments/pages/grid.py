@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from html import escape
 
 from sim.experiments.formatting.grid_plots import Dot, chain_plot, frontier_plot
-from sim.experiments.grid.answer import ranked, refusers
+from sim.experiments.grid.answer import notes_of, ranked, refusers
 from sim.experiments.grid.estimates import DAYS, HELP, LOST, MONEY
 from sim.experiments.grid.parts import SHARE, Cell, Grid, Row
 from sim.experiments.grid.table import interval_block
@@ -87,8 +87,9 @@ def _why(grid: Grid) -> str:
 
 
 def _notes(grid: Grid) -> str:
-    commands = "".join(f"<pre>{escape(command)}</pre>" for command in grid.commands)
-    return f'<div class="caution"><b>What this rests on.</b> {text(" ".join(grid.notes))}{commands}</div>' * bool(grid.notes)
+    notes, command = " ".join(notes_of(grid)), grid.assumption and grid.assumption.command
+    test = f" To halve and double it in every cell:<pre>{escape(command)}</pre>" if command else ""
+    return f'<div class="caution"><b>What this rests on.</b> {text(notes)}{test}</div>' * bool(notes)
 
 
 def _designs(grid: Grid, row: Row) -> str:

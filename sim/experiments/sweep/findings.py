@@ -1,4 +1,4 @@
-"""Analyse a finished sweep from its folder alone, and write `findings.json`."""
+"""Analyse a finished sweep, and write `findings.json`."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
@@ -20,7 +20,7 @@ from sim.experiments.grid.parts import Grid
 from sim.experiments.grid.table import interval_block, tidy_csv
 from sim.experiments.sweep.designs import ONE_AT_A_TIME
 from sim.experiments.sweep.factors import Factor
-from sim.experiments.sweep.grid_findings import grid_of_sweep
+from sim.experiments.sweep.grid_findings import StartOf, grid_of_sweep
 from sim.experiments.sweep.rank_correlation import points_needed
 from sim.experiments.sweep.results import (
     OutcomeInfluences,
@@ -81,8 +81,8 @@ def plan_of(card: Mapping[str, Any]) -> SweepPlan:
     return SweepPlan(card["worlds"], card["design"], factors, values, *runs, agents=stored_agents(card))
 
 
-def analyse_sweep(folder: Path) -> SweepFindings:
-    """Analyse the runs in a sweep's folder and save the findings there.
+def analyse_sweep(folder: Path, start_of: StartOf | None = None) -> SweepFindings:
+    """Analyse the runs in a sweep's folder and save the findings there. `start_of` is as in `grid_of_sweep`.
 
     Raises:
         BatchError: A file of the sweep is missing or damaged.
@@ -92,7 +92,7 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     if options is None:
         raise damaged(folder / OPTIONS)
     if "grid" in options:
-        return _analyse_grid(folder, card, options)
+        return _analyse_grid(folder, card, options, start_of)
     plan, columns = plan_of(card), outcomes(table, options["outcomes"], options.get("own", ()))
     moved, between = findings(table, [*plan.worlds], plan.design, plan.factors, plan.points, columns)
     between = [one for one in between if one.outcome not in map(outcome_name, options.get("unlike", {}).get(one.world, ()))]
@@ -114,8 +114,8 @@ def analyse_sweep(folder: Path) -> SweepFindings:
     return SweepFindings(folder, title, moved, between, blocks, cautions, _ranges_sentence(plan))
 
 
-def _analyse_grid(folder: Path, card: Mapping[str, Any], options: Mapping[str, Any]) -> SweepFindings:
-    grid = grid_of_sweep(folder, plan_of(card), card, options)
+def _analyse_grid(folder: Path, card: Mapping[str, Any], options: Mapping[str, Any], start_of: StartOf | None) -> SweepFindings:
+    grid = grid_of_sweep(folder, plan_of(card), card, options, start_of)
     blocks, cautions = [interval_block(grid)], [*options["warnings"], *grid.failures()]
     command = without_folders(sweep_command(card, options, options["worlds"], options["table"]))
     data = {"format": FORMAT, "title": grid.question, "command": command, "blocks": [blocks[0]._asdict()], "cautions": cautions}

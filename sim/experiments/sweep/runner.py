@@ -280,9 +280,12 @@ class Sweep:
         """All outcomes, so that another --outcome needs no new runs. A crisis that one scenario lacks does not happen there."""
         return [*crisis_outcomes([*self._starts.values()], self._plan.until).values()]
 
+    def start_of(self, world: str, settings: Settings) -> Start:
+        """Return the initial state of a cell. Raises ScenarioError if it cannot be built."""
+        return self._sources[world].start_with(settings, self._starts[world]) if settings else self._starts[world]
+
     def _new_simulator(self, world: str, settings: Settings) -> PointSimulator:
-        unchanged = self._starts[world]
-        start = self._sources[world].start_with(settings, unchanged) if settings else unchanged
+        unchanged, start = self._starts[world], self.start_of(world, settings)
         is_treaty = any(is_of_treaty(path) for path, _ in settings)
         simulator = PointSimulator.of(start, self._plan.until, self._derived)
         return simulator._replace(refusals=tuple(refusal_chances(unchanged, start).items())) if is_treaty else simulator

@@ -6,7 +6,7 @@ import polars as pl
 import pytest
 
 from sim.experiments.batch.council import crisis_totals as module
-from sim.experiments.batch.council.crisis_totals import COUNTED_RUNS, crisis_totals
+from sim.experiments.batch.council.crisis_tables import COUNTED_RUNS, crisis_totals
 from sim.experiments.batch.council.findings import crisis_row
 from sim.experiments.batch.council.recorded_events import common_title, recorded_wars
 from sim.scenario.build import build

@@ -30,3 +30,12 @@ def test_a_table_explains_its_columns(folder, name):
 @pytest.mark.parametrize("name", WRITTEN)
 def test_no_column_is_described_that_does_not_exist(folder, name):
     assert {*TABLES[name]} <= {*pl.read_parquet_schema(folder / f"{name}.parquet")}
+
+
+@pytest.mark.parametrize("name", WRITTEN)
+def test_a_column_of_words_lists_its_values(folder, name):
+    ids = "event target aggressor organisation also_asked article holdout opponents stated_reasons host giver taker proposer"
+    told = json.loads(pl.read_parquet_metadata(folder / f"{name}.parquet")[KEY])
+    for column in pl.read_parquet(folder / f"{name}.parquet").select(pl.col(pl.String)):
+        if column.name not in (*ids.split(), "state", "ending", "places_fallen", "places_retaken"):
+            assert {*column.drop_nulls()} <= {*told[column.name]["values"]}, column.name

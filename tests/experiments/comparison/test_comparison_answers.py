@@ -8,7 +8,7 @@ import polars as pl
 import pytest
 from experiments.batch.answers.answer_checks import assert_share, page_text, screen
 
-from sim.experiments.batch.council.crisis_totals import HELP
+from sim.experiments.batch.council.crisis_tables import HELP
 from sim.experiments.comparison.answer import comparison_answers, summaries_of
 from sim.experiments.formatting.numbers import percentage
 from sim.utils.escaping import for_markdown

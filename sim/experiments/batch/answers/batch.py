@@ -10,6 +10,7 @@ from sim.experiments.batch.answers.parts import Answer, Figure
 from sim.experiments.batch.answers.questions import as_sentences, changing_overrides, in_sentence, open_questions, own_questions
 from sim.experiments.batch.answers.warnings import VOID, is_void, warnings_of
 from sim.experiments.batch.council import findings
+from sim.experiments.batch.council.crises_block import crisis_title
 from sim.experiments.batch.council.findings import Data
 from sim.experiments.batch.request import sampled_inputs
 from sim.experiments.formatting.numbers import percentage
@@ -178,7 +179,7 @@ def own_crisis_block(summary: Data) -> Block:
     for member in crisis.members():
         shares = {one.label: one.value for one in member.ballots}
         rows.append((member.name, *(f"{percentage(shares.get(ballot, 0.0))} %" for ballot in head[1:4]), member.reason))
-    row = findings.crisis_row(summary, crisis.entry, 1, 1)
-    title = row.title if crisis.entry["runs"] == findings.completed_runs(summary) else f"{row.title}, {row.frequency}"
+    part = crisis.entry["runs"] / findings.completed_runs(summary)
+    title = crisis_title(summary, crisis.entry) + f", in {percentage(part)} % of runs" * (part < 1.0)
     note = "Votes are the last on the commonest request, or on the ruling that it needs."
     return Block(title, note, head, rows or [("nobody votes", "", "", "", "")], texts=(0, 4))

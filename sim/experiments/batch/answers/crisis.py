@@ -6,8 +6,7 @@ from collections.abc import Iterator
 from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.parts import Crisis, End, Example, Figure, Member, Share
 from sim.experiments.batch.council import findings
-from sim.experiments.batch.council.crisis_courses import BALLOTS
-from sim.experiments.batch.council.crisis_totals import KEY
+from sim.experiments.batch.council.crisis_tables import BALLOTS, KEY
 from sim.experiments.batch.council.findings import OFTEN, Data
 from sim.experiments.formatting.numbers import humanise, percentage
 from sim.narration.names import sentence_case

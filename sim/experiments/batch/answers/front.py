@@ -7,7 +7,7 @@ from rich.cells import cell_len
 from sim.experiments.batch.answers import words
 from sim.experiments.batch.answers.crisis import CrisisWords
 from sim.experiments.batch.answers.parts import Front, Town
-from sim.experiments.batch.council.crisis_totals import KEY
+from sim.experiments.batch.council.crisis_tables import KEY
 from sim.experiments.batch.council.findings import Data
 from sim.experiments.formatting.numbers import percentage
 from sim.narration.names import sentence_case

@@ -1,34 +1,25 @@
-"""Choose a batch's main crises, word what concerns a whole run, and give both as tables.
+"""Choose a batch's main crises, and word what concerns a whole run.
 
 `sim.experiments.batch.answers` builds on this. Results from before format 3 have no data on single crises.
 """
 
 import re
-from collections.abc import Iterable
-from typing import Any, NamedTuple
+from typing import Any
 
-from sim.experiments.batch.council.crisis_totals import HELP
-from sim.experiments.formatting.numbers import humanise, number, percentage, with_interval
+from sim.experiments.batch.council.crisis_tables import HELP
+from sim.experiments.formatting.numbers import humanise, number, percentage
 from sim.experiments.formatting.tables import Block
 from sim.narration.names import sentence_case
 from sim.narration.outcomes import outcome_label
 from sim.narration.phrases import with_article
-from sim.narration.positions.motives import MOTIVES
 from sim.rules.vocab.kinds import CRISIS_KINDS
 from sim.rules.vocab.theatre import OUTCOMES
 
 Data = dict[str, Any]
-CLASSES = (
-    ("nothing", ("none", *HELP["talks"])),
-    *((name, HELP[name]) for name in ("words", "mission", "aid", "troops", "sanctions")),
-)
-"""The grouping of measures in the tables of appeals. Sanctions are shown only if any were imposed."""
 OFTEN = 0.1
 """The share from which troops, or a member's estrangement, are worth naming."""
 MOSTLY = 0.75
 """The share of a crisis's occurrences that gives it a year."""
-NEARLY_ALL = 0.9
-"""The share of arrivals that lets one force stand for all troops."""
 CITATION = re.compile(r"(?:the )?(?:.+?,? )??(?:Art(?:icle|\.) )?([0-9]+\w*)", re.IGNORECASE)
 """A charter's usual way to cite an article, such as `Treaty 4`."""
 WORDS = {
@@ -44,20 +35,6 @@ WORDS = {
 ESTRANGEMENTS = {"frozen": "has frozen its membership", "leaving": "has given notice", "suspended": "is suspended"}
 FOLLOWED = 6
 """The number of crises that an answer shows, unless a variant adds more."""
-HEAD = ("who asks for what", "blocked by", "what comes", "how it ends")
-SHARES_NOTE = "Shares in a row are of the times that the crisis happens."
-YEAR_NOTE = "~ The year varies."
-
-
-class CrisisRow(NamedTuple):
-    """A crisis in words. `cells` follow `HEAD`."""
-
-    title: str
-    frequency: str
-    cells: tuple[str, ...]
-    recorded: str
-    detail: str
-    """Who sends troops if they often come, or else why the usual objector votes against them; may be empty."""
 
 
 def has_findings(summary: Data) -> bool:
@@ -200,12 +177,6 @@ def gravest_crises(summary: Data, most: int) -> list[Data]:
     return sorted(entries, key=rank)[: max(most, sum(entry["event"] in own for entry in entries))]
 
 
-def main_crises(summary: Data, most: int) -> list[Data]:
-    """Return the `gravest_crises` in date order."""
-    chosen = gravest_crises(summary, most)
-    return [entry for entry in summary["crisis_totals"] if entry in chosen]
-
-
 def _gravity(entry: Data) -> float:
     """Weigh a crisis by its intensity and by the runs with an appeal. One for troops, or one that brings them, counts twice."""
     appeals = {request["help"]: request["appeals"] for request in entry["requests"]}
@@ -226,57 +197,6 @@ def as_told(entry: Data, outcomes: dict[str, int]) -> dict[str, int]:
     return {outcome_label(OUTCOMES.index(name), kind).brief: count for name, count in outcomes.items()}
 
 
-def crisis_row(summary: Data, entry: Data, most: int, most_objectors: int) -> CrisisRow:
-    """Word an item of `crisis_totals`, with up to `most` answers and outcomes. Obstacles are those of the usual request."""
-
-    def shares(counts: Iterable[tuple[str, int]], most: int) -> str:
-        return ", ".join(f"{name} {percentage(count / entry['crises'])} %" for name, count in [*counts][:most])
-
-    def labelled(counts: dict[str, int]) -> list[tuple[str, int]]:
-        return [(label_of(summary, name), count) for name, count in counts.items()]
-
-    asked, blocked = shares([("elsewhere", entry["asked_others"])], 1) if entry["asked_others"] else "no appeal", "-"
-    for request in entry["requests"][:1]:
-        asked, blocked = shares([(request["help"], request["appeals"])], 1), shares(labelled(request["obstacles"]), 1) or "nobody"
-        if next(iter(request["obstacles"]), "") == "noes":
-            noes = request["objectors"]
-            others = sum(2 * count >= max(noes.values()) for count in noes.values()) - most_objectors
-            blocked = shares(noes.items(), most_objectors) + (f" +{others}" if others > 0 else "")
-    answers = shares(labelled(_answers(entry)), most)
-    outcomes = shares(as_told(entry, entry["outcomes"]).items(), most)
-    year = "~" * (entry["in_that_year"] < MOSTLY * entry["crises"]) + entry["date"][:4]
-    cells = (f"{entry['target']} {asked}", blocked, answers, outcomes or "no fighting")
-    title, frequency = _title(summary, entry, year), _in_runs(summary, entry["runs"])
-    return CrisisRow(title, frequency, cells, recorded_answer(summary, entry), _detail(summary, entry))
-
-
-def _detail(summary: Data, entry: Data) -> str:
-    """Name the usual senders of troops, or the commonest reason of the usual objector."""
-    senders = entry.get("senders", {})
-    most = max(senders.values(), default=0)
-    if most >= OFTEN * entry["crises"]:
-        return f"Troops usually come from {', '.join(state for state, count in senders.items() if 2 * count >= most)}."
-    for request in entry["requests"][:1]:
-        for state, noes in [*request["objectors"].items()][:1]:
-            for motive in [*entry.get("reasons", {}).get(state, ())][: noes >= OFTEN * entry["crises"]]:
-                reason = MOTIVES[motive.replace("_", " ")].against.format(patron="the leading power")
-                return f"{summary['names']['states'][state]}'s usual reason: {reason}."
-    return ""
-
-
-def _answers(entry: Data) -> dict[str, int]:
-    """Return the counts of what came, largest first, but with troops in front unless they are rare."""
-    answers = dict(entry["answers"])
-    if answers.get("troops", 0) < OFTEN * entry["crises"]:
-        return answers
-    troops, (force, arrivals) = answers.pop("troops"), next(one for one in entry["forces"].items() if one[0] != "own_help")
-    return ({force: arrivals} if arrivals >= NEARLY_ALL * troops else {"troops": troops}) | answers
-
-
-def _title(summary: Data, entry: Data, year: str) -> str:
-    return f"{year} {summary['names']['events'][entry['event']]}" if entry["event"] else f"Generated {humanise(entry['kind'])}"
-
-
 def is_historical(summary: Data) -> bool:
     """Return whether the scenario's recorded answers are history. Only a record that says so is."""
     return any(entry.get("historical") for entry in summary["record"].values())
@@ -293,23 +213,6 @@ def recorded_answer(summary: Data, entry: Data) -> str:
     if recorded is None:
         return ""
     return recorded["response"] if recorded["appealed"] else "no appeal"
-
-
-def crisis_note(rows: Iterable[CrisisRow]) -> str:
-    """Return the line that explains the shares and marks in these rows."""
-    return f"{SHARES_NOTE} {YEAR_NOTE}" if any(row.title.startswith("~") for row in rows) else SHARES_NOTE
-
-
-def usual_dates(summary: Data) -> dict[tuple[str, str], str]:
-    """Return the median date of each scripted crisis, by event and target. Results from before format 3 have none."""
-    entries = sorted(summary.get("crisis_totals", ()), key=lambda entry: entry["crises"])
-    return {(entry["event"], entry["target"]): entry["date"] for entry in entries if entry["event"]}
-
-
-def target_name(summary: Data, entry: Data) -> str:
-    """Return the name of an appeal's target at the time of its scripted crisis; for generated crises, its last name."""
-    day = usual_dates(summary).get((entry["event"], entry["target"]), entry["first"]) if entry["event"] else "9999"
-    return name_on(summary, entry["target"], day)
 
 
 def name_on(summary: Data, state: str, day: str) -> str:
@@ -331,41 +234,3 @@ def findings_block(summary: Data) -> Block:
         }
     note = "For the organisation in focus. The run statistics give the means per run, with their intervals."
     return Block("Main findings", note, ("topic", "finding"), [row for row in texts.items() if row[1]], texts=(0, 1))
-
-
-def crises_block(summary: Data, most: int = 12) -> Block:
-    """Return the table of the main crises, without rows unless `has_findings`."""
-    rows = [crisis_row(summary, entry, 3, 6) for entry in main_crises(summary, most)] if has_findings(summary) else []
-    note = (
-        f"{crisis_note(rows)} Requests are those to the organisation in focus. A state blocks if it votes against the usual "
-        "request, or against the ruling that it needs, and the motion fails. +N counts others that do so at least half as often."
-    )
-    cells = [(row.title, row.frequency, *row.cells, row.detail, row.recorded) for row in rows]
-    head = ("crisis", "happens", *HEAD, "who or why")
-    return _with_record(summary, Block("Who asked, who blocked and what came", note, head, cells))
-
-
-def appeals_block(summary: Data, most: int = 12) -> Block:
-    """Return the table of the gravest appeals, without rows unless `has_findings`. Rare ones only fill what others leave."""
-    appeals = summary["gravest_appeals"] if has_findings(summary) else []
-    chosen = sorted(appeals, key=lambda entry: -min(entry["runs"]["value"], OFTEN))[:most]
-    rows, dates = [], usual_dates(summary)
-    for entry in (entry for entry in appeals if entry in chosen):
-        title = _title(summary, entry, dates.get((entry["event"], entry["target"]), "")[:4])
-        counts = {name: sum(entry["responses"].get(word, 0) for word in words) for name, words in CLASSES}
-        usual = max(counts, key=counts.__getitem__)
-        response, troops = (f"{percentage(count / entry['appeals'])} %" for count in (counts[usual], entry["troops_arrived"]))
-        figures = (f"{entry['peak']:.2f}", with_interval(entry["runs"]), f"{usual} {response}", troops)
-        rows.append((title, target_name(summary, entry), *figures, recorded_answer(summary, entry)))
-    note = (
-        "Crises in which a state itself appealed to the organisation in focus, by mean peak intensity, armed crises first. "
-        "The response is the strongest from any organisation; it and the troops are shares of those appeals."
-    )
-    head = ("crisis", "state", "intensity", "appeals in runs", "usual response", "troops arrive")
-    return _with_record(summary, Block("Gravest appeals", note, head, rows))._replace(texts=(0, 1, 4, 6))
-
-
-def _with_record(summary: Data, block: Block) -> Block:
-    """Give the last cells of a table's rows their heading, or drop them if the record has nothing on these crises."""
-    head = (*block.head, record_label(summary)) if any(row[-1] for row in block.rows) else block.head
-    return block._replace(head=head, rows=[row[: len(head)] for row in block.rows], texts=tuple(range(len(head))))

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import polars as pl
 
-from sim.experiments.batch.council.crisis_totals import CRISIS
+from sim.experiments.batch.council.crisis_tables import CRISIS
 from sim.experiments.batch.parquet import scan_table
 
 

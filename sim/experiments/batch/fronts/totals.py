@@ -6,7 +6,7 @@ from typing import Any
 
 import polars as pl
 
-from sim.experiments.batch.council.crisis_totals import KEY
+from sim.experiments.batch.council.crisis_tables import KEY
 from sim.experiments.batch.parquet import scan_table
 
 Data = dict[str, Any]

@@ -13,7 +13,7 @@ from sim.cli import main
 from sim.cli.layout.wrapping import columns
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.crisis import CrisisWords
-from sim.experiments.batch.council.crisis_totals import HELP
+from sim.experiments.batch.council.crisis_tables import HELP
 from sim.experiments.batch.metadata_reader import read_summary
 from sim.utils.escaping import for_markdown
 
