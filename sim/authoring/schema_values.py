@@ -9,7 +9,7 @@ from sim.rules.vocab.hooks import HOOKS
 from sim.scenario.bytecode.expression_functions import FUNCTIONS, QUANTIFIERS, WORDS, signature
 from sim.scenario.bytecode.expression_steps import type_name
 from sim.scenario.models.card_logic.card_conditions import HISTORY_FUNCTIONS
-from sim.scenario.models.charters import NAMED_RULES
+from sim.scenario.models.charters import DOUBLE_MAJORITY
 from sim.scenario.reader.discovery import shipped
 
 VOTING_RULES = {
@@ -19,6 +19,7 @@ VOTING_RULES = {
     "majority": "more members vote yes than no",
     "leader": "the leading power votes yes",
     "2/3": "at least this share of the ayes and noes is yes; any fraction will do",
+    "majority and 2/3 of population": "a majority votes yes, and has this share of the population, `gdp`, `army` or `weight`",
 }
 """When each rule adopts a motion."""
 QUANTIFIER_MEANINGS = {
@@ -32,6 +33,7 @@ QUANTIFIER_MEANINGS = {
 }
 """The second argument and the meaning of each quantifier."""
 FRACTION = {"type": "string", "pattern": "^[0-9]+/[0-9]+$"}
+DOUBLE = {"type": "string", "pattern": f"^{DOUBLE_MAJORITY.pattern}$"}
 
 
 class Function(NamedTuple):
@@ -75,7 +77,7 @@ def completed_types() -> dict[str, Schema]:
     return {
         "Expression": {"type": "string", "defaultSnippets": [_snippet(function) for function in list_functions()]},
         "HookName": _enumeration({hook.name: hook.meaning for hook in HOOKS}),
-        "VotingRule": {"anyOf": [_enumeration({rule: VOTING_RULES[rule] for rule in (*NAMED_RULES, "2/3")}), FRACTION]},
+        "VotingRule": {"anyOf": [_enumeration({rule: VOTING_RULES[rule] for rule in VOTING_RULES}), FRACTION, DOUBLE]},
         "ScenarioName": {"anyOf": [{"enum": list(shipped())}, {"type": "string"}]},
     }
 

@@ -85,6 +85,9 @@ OPTIONS = translatable({
     "rule": (
         "decisions {on} are taken by consensus", "decisions {on} must be unanimous", "a simple majority decides {on}",
         "a large majority decides {on}", "weighted votes decide {on}", "the leading power decides {on}",
+        "majorities of the members and of their population decide {on}", "majorities of the members and of their GDP decide {on}",
+        "majorities of the members and of their armed forces decide {on}",
+        "majorities of the members and of their weight decide {on}",
     ),
     "limited_format": ("a decision {on} binds all members", "{on}, members that agree may act alone"),
     "absence_blocks": ("an absent member does not block a decision {on}", "an absent member blocks a decision {on}"),

@@ -32,6 +32,10 @@ RULES = (
     Message("qualified majority: at least {} of the counted votes must be yes"),
     Message("weighted majority: at least {} of the counted weight must be yes"),
     Message("the leading power decides"),
+    Message("double majority: most of the counted votes must be yes, and at least {} by population"),
+    Message("double majority: most of the counted votes must be yes, and at least {} by GDP"),
+    Message("double majority: most of the counted votes must be yes, and at least {} by armed forces"),
+    Message("double majority: most of the counted votes must be yes, and at least {} by weight"),
 )
 """A description of each of `kinds.DECISION_RULES`."""
 DISSENT = {1: Message("consensus: it passes despite one no"), 2: Message("consensus: it passes despite two noes")}

@@ -41,7 +41,7 @@ def _words(path: str, value: Any, world: World) -> Iterator[str]:
         case _, dict():
             yield from (word for key, part in value.items() for word in _words(f"{path}.{key}", part, world))
         case "voting", _:
-            yield f"a majority of {value}" if "/" in str(value) else str(value).lower()
+            yield f"a majority of {value}" if str(value)[:1].isdigit() else str(value).lower()
         case "covers", _:
             cases = " and ".join(map(str, value)) if isinstance(value, list) else str(value)
             yield "all cases covered" if cases == "all" else f"cover for {cases}"

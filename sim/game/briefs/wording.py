@@ -7,6 +7,8 @@ from math import log
 
 import numpy as np
 
+from sim.narration.law import RULES
+from sim.utils.language.messages import translate_message
 from sim.game.briefs.records import Effect, Tone
 from sim.game.core.scripted_crises import plain_title
 from sim.narration.law import rule_in_force
@@ -110,6 +112,8 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
         words = translate("A majority decides. Abstentions count against.", language)
     elif rule.rule == "simple_majority":
         words = translate("A majority decides. Abstentions do not count.", language)
+    elif rule.rule.startswith("majority_and"):
+        words = f"{sentence_case(translate_message(RULES[kinds.DECISION_RULES.index(rule.rule)].fill(percent(rule.majority)), language))}."
     else:
         words = translate("It takes {share} of the votes.", language, share=percent(rule.majority))
     members = np.flatnonzero(np.isin(space.world.seats["status"][council], kinds.IN)).tolist()

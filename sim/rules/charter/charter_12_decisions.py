@@ -1,7 +1,8 @@
 """Decisions of the council.
 
 12.1 (2002) Decisions are taken by consensus: nobody objects. The scenario may set unanimity or a ballot for each matter.
-12.2 Each member has one vote; in a weighted ballot, its weight.
+12.2 Each member has one vote; in a weighted ballot, its weight. A double majority needs a simple majority of the members, and a
+     share of their population, GDP, armies or weight. The Charter has neither.
 12.3 Questions of procedure are decided by simple majority: more than the stated share. A qualified majority is at least that
      share.
 12.4 (2010) A decision may be taken in limited format when nobody objects: two or more members say yes and the others do not take
@@ -33,8 +34,10 @@ from sim.rules.vocab import kinds, law
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.aid_costs import is_paid_for
 from sim.rules.world.pools import crisis_slot
-from sim.rules.world.queries import adds_obligations, has_limited_format, is_in_voting_body, is_member, noes_tolerated
+from sim.rules.world.queries import adds_obligations, has_limited_format, is_in_voting_body, is_member, noes_tolerated, is_double, weight_of_vote
 from sim.rules.world.row_types import WorldRows
+
+HALF = 0.5
 
 
 @rule
@@ -110,14 +113,14 @@ def tally(world, motion):
 
 
 @rule
-def share_of_yes(world, motion):
-    """Return the share of yes among the votes that count in a ballot, by member or by weight. Clauses 12.2, 12.7, 12.9."""
+def share_of_yes(world, motion, chosen):
+    """Return the share of yes among the votes that count in a ballot, as the rule `chosen` weighs them. Clauses 12.2, 12.7, 12.9."""
     proposal = world.proposals[motion]
     procedure = world.procedures[proposal.organisation, proposal.matter]
     yes, base, abstention_counts = 0.0, 0.0, procedure.abstention_counts == 1 or adds_obligations(world, motion)
     for state in range(world.states.shape[0]):
         choice = world.votes[motion, state].choice
-        weight = world.seats[proposal.organisation, state].weight if procedure.rule == kinds.WEIGHTED_MAJORITY else 1.0
+        weight = weight_of_vote(world, proposal.organisation, chosen, state)
         against = choice == kinds.NO or (choice == kinds.ABSENT and procedure.absence_blocks == 1)
         if choice == kinds.YES:
             yes += weight
@@ -167,9 +170,10 @@ def count_by_rule(world, setting, motion, yes, no, abstain, absent):
         leading = world.organisations[proposal.organisation].leading
         reached = leading >= 0 and world.votes[motion, leading].choice == kinds.YES
     elif chosen == kinds.SIMPLE_MAJORITY:
-        reached = share_of_yes(world, motion) > procedure.majority
+        reached = share_of_yes(world, motion, chosen) > procedure.majority
     else:
-        reached = yes > 0 and share_of_yes(world, motion) >= procedure.majority - setting.parameters[0].ballot_rounding
+        reached = yes > 0 and share_of_yes(world, motion, chosen) >= procedure.majority - setting.parameters[0].ballot_rounding
+        reached = reached and (not is_double(chosen) or share_of_yes(world, motion, kinds.SIMPLE_MAJORITY) > HALF)
     return kinds.ADOPTED if reached else kinds.NOT_ENOUGH_YES
 
 

@@ -4,7 +4,7 @@ from sim.rules.compiler import rule
 from sim.rules.judgement.terms import can_block
 from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import logistic, ratio, square_root
-from sim.rules.world.queries import noes_tolerated
+from sim.rules.world.queries import is_double, noes_tolerated, weight_of_vote
 from sim.rules.world.row_types import WorldRows
 
 HALF = 0.5
@@ -13,10 +13,12 @@ NORMAL = 1.702
 """Scale factor that makes the logistic function approximate the normal CDF to within 0.01."""
 LEAST_SPREAD = 0.0001
 """Minimum variance of the vote share; avoids division by zero when all voters are certain."""
-Count = tuple[float, float, float, float, float, float, float, float, float]
-"""The chances of no veto and of the leading power's yes; the voters; the mean and variance of the weight in favour, and the
-weight that counts; and the chances of none, one and two noes without a veto."""
-NO_VOTES = (1.0, 0.0, 0.0, 0.0, 0.0, 0.0, 1.0, 0.0, 0.0)
+TIED_WEIGHT = 0.01
+"""Lets a weighted share that is just reached count as enough. Half a vote would be too much, as weights differ."""
+Count = tuple[float, float, float, float, float, float, float, float, float, float, float, float]
+"""The chances of no veto and of the leading power's yes; the voters; the mean and variance of the ayes, and the votes that count;
+the same three by weight; and the chances of none, one and two noes without a veto."""
+NO_VOTES = (1.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 0.0, 1.0, 0.0, 0.0)
 
 
 @rule
@@ -28,28 +30,34 @@ def reaches(mean: float, spread: float, needed: float) -> float:
 @rule
 def count_voter(world: WorldRows, organisation: int, matter: int, count: Count, state: int, yes: float, bearable: float) -> Count:
     """Return a count with one more voter, given its chances of a yes, and of a yes or an abstention."""
-    unstopped, leads, voters, mean, spread, whole, none, one, two = count
+    unstopped, leads, voters, ayes, doubt, votes, mean, spread, whole, none, one, two = count
     procedure, no = world.procedures[organisation, matter], 1.0 - bearable
     if can_block(world, organisation, matter, state):
         unstopped *= yes if procedure.rule == kinds.UNANIMITY else 1.0 - no
     else:
         none, one, two = none * bearable, one * bearable + none * no, two * bearable + one * no
-    weight = world.seats[organisation, state].weight if procedure.rule == kinds.WEIGHTED_MAJORITY else 1.0
-    mean, spread = mean + weight * yes, spread + weight * weight * yes * (1.0 - yes)
-    whole += weight * (1.0 if procedure.abstention_counts == 1 else yes + no)
+    counts, variance = 1.0 if procedure.abstention_counts == 1 else yes + no, yes * (1.0 - yes)
+    if procedure.rule >= kinds.WEIGHTED_MAJORITY:
+        weight = weight_of_vote(world, organisation, procedure.rule, state)
+        mean, spread, whole = mean + weight * yes, spread + weight * weight * variance, whole + weight * counts
     leads = yes if state == world.organisations[organisation].leading else leads
-    return unstopped, leads, voters + 1.0, mean, spread, whole, none, one, two
+    return unstopped, leads, voters + 1.0, ayes + yes, doubt + variance, votes + counts, mean, spread, whole, none, one, two
 
 
 @rule
 def chance_of_count(world: WorldRows, organisation: int, matter: int, count: Count) -> float:
     """Return the chance of adoption once all voters are counted."""
-    unstopped, leads, voters, mean, spread, whole, none, one, two = count
+    unstopped, leads, voters, ayes, doubt, votes, mean, spread, whole, none, one, two = count
     procedure = world.procedures[organisation, matter]
     if procedure.rule <= kinds.UNANIMITY:
         tolerated = noes_tolerated(world, organisation, matter)
         return unstopped * (none + one + (two if tolerated > 1 else 0.0)) if tolerated > 0 else unstopped
     if procedure.rule == kinds.LEADING_POWER:
         return leads
-    tie = HALF if procedure.rule == kinds.SIMPLE_MAJORITY else -HALF  # a tie fails a simple majority but passes the others
-    return unstopped * reaches(ratio(mean, whole), ratio(spread, whole * whole), procedure.majority + ratio(tie, voters))
+    if procedure.rule >= kinds.WEIGHTED_MAJORITY:
+        unstopped *= reaches(ratio(mean, whole), ratio(spread, whole * whole), procedure.majority - TIED_WEIGHT)
+    if procedure.rule == kinds.WEIGHTED_MAJORITY:
+        return unstopped
+    needed = HALF if is_double(procedure.rule) else procedure.majority
+    tie = -HALF if procedure.rule == kinds.QUALIFIED_MAJORITY else HALF  # a tie fails a simple majority but passes the others
+    return unstopped * reaches(ratio(ayes, votes), ratio(doubt, votes * votes), needed + ratio(tie, voters))

@@ -91,9 +91,15 @@ MATTER_OF = (
 )  # fmt: skip
 """The matter under which a council votes on each of `INSTRUMENTS`."""
 
-DECISION_RULES = ("consensus", "unanimity", "simple_majority", "qualified_majority", "weighted_majority", "leader")
+SECOND_MAJORITIES = ("population", "gdp", "army", "weight")
+"""What a double majority counts, beside the members."""
+DECISION_RULES = (
+    "consensus", "unanimity", "simple_majority", "qualified_majority", "weighted_majority", "leader",
+    *(f"majority_and_{base}" for base in SECOND_MAJORITIES),
+)  # fmt: skip
 """consensus: no objection. unanimity: all vote yes. majorities: a required share of yes. leader: the leading power decides."""
 CONSENSUS, UNANIMITY, SIMPLE_MAJORITY, QUALIFIED_MAJORITY, WEIGHTED_MAJORITY, LEADING_POWER = range(6)
+AND_POPULATION, AND_GDP, AND_ARMY, AND_WEIGHT = range(6, 10)
 
 PROPOSAL_STAGES = ("free", "open", "passed", "failed", "inadmissible", "withdrawn")
 PROPOSAL_FREE, PROPOSAL_OPEN, PROPOSAL_PASSED, PROPOSAL_FAILED, PROPOSAL_INADMISSIBLE, PROPOSAL_WITHDRAWN = range(6)

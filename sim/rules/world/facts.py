@@ -20,7 +20,8 @@ def troops_allowed(world: WorldRows, organisation: int, case: int) -> bool:
 @rule
 def by_ballot(world: WorldRows, organisation: int, matter: int) -> bool:
     """Return whether a majority decides a matter, so that a member can be outvoted."""
-    return kinds.SIMPLE_MAJORITY <= world.procedures[organisation, matter].rule <= kinds.WEIGHTED_MAJORITY
+    chosen = world.procedures[organisation, matter].rule
+    return chosen >= kinds.SIMPLE_MAJORITY and chosen != kinds.LEADING_POWER
 
 
 @rule

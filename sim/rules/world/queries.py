@@ -288,3 +288,21 @@ def power_in(world: WorldRows, organisation: int, case: int) -> int:
     if wider > 0 and world.powers[organisation, wider - 1].measures != 0:
         return wider - 1
     return law.OTHERWISE - 1
+
+
+@rule
+def is_double(decision_rule: int) -> bool:
+    """Return True for a rule that needs a simple majority of the members, and also a share of their `weight_of_vote`."""
+    return decision_rule >= kinds.AND_POPULATION
+
+
+@rule
+def weight_of_vote(world: WorldRows, organisation: int, decision_rule: int, state: int) -> float:
+    """Return what a member's vote adds to the share that a rule requires."""
+    if decision_rule < kinds.WEIGHTED_MAJORITY:
+        return 1.0
+    if decision_rule == kinds.AND_POPULATION:
+        return world.states[state].population
+    if decision_rule == kinds.AND_GDP:
+        return world.states[state].gdp
+    return world.states[state].active_military if decision_rule == kinds.AND_ARMY else world.seats[organisation, state].weight

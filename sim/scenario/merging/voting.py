@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from sim.rules.vocab import kinds
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
 from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
@@ -23,7 +24,10 @@ RULES = {
     "unanimity": "unanimity", "unanimous": "unanimity", "two thirds": "2/3", "three quarters": "3/4", "three fourths": "3/4",
 }  # fmt: skip
 """The charter's rule for each value of `voting` that is no fraction."""
+DOUBLE = re.compile(f"(?:ballot|(?:simple )?majority) and (.+) of (?:the )?({'|'.join(kinds.SECOND_MAJORITIES)})")
+SHARES = {"half": "1/2", "two thirds": "2/3", "three quarters": "3/4"}
 TWO_MEANINGS = {
+    "double majority": "write `ballot and 2/3 of population`, or of `gdp`, `army` or `weight`",
     "veto": "write `consensus` if a no blocks, or `unanimity` if an abstention blocks too",
     "qualified majority": "write `2/3` or `3/4`",
     "supermajority": "write `2/3` or `3/4`",
@@ -33,6 +37,10 @@ TWO_MEANINGS = {
 def rule_for(voting: str) -> str | None:
     """Return the charter's rule for a value of `voting`, or None."""
     words = _plain(voting)
+    if double := DOUBLE.fullmatch(words):
+        share = SHARES.get(double[1], double[1].replace(" ", "").replace("%", "/100"))
+        over, _, under = share.partition("/")
+        return f"majority and {share} of {double[2]}" if over.isdigit() and under.isdigit() and 0 < int(over) <= int(under) <= 100 else None
     words = words.removesuffix(" majority") if re.match(r"two|three|[0-9]", words) else words
     fraction = re.fullmatch(r"([0-9]{1,2}) ?/ ?([0-9]{1,2})", words)
     if fraction is None:
@@ -94,7 +102,8 @@ def later_layers(layers: Sequence[MergedSource], file: str) -> tuple[Sequence[Me
 
 def unknown_rule(written: MergedSource, path: KeyPath) -> Diagnostic:
     """Return the error for the value of `voting` at a path, for which `rule_for` has no rule."""
-    known = "write `consensus`, `ballot` (a simple majority), `unanimity` or a fraction above half, such as `2/3`"
+    known = "write `consensus`, `ballot` (a simple majority), `unanimity`, a fraction above half such as `2/3`, or "
+    known += "a double majority such as `ballot and 65% of population`"
     voting = str(written.value(path))
     hint = TWO_MEANINGS.get(_plain(voting))
     key, cause = ("ambiguous-name", "has two meanings") if hint else ("unknown-name", "is no voting rule")

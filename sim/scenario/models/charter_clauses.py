@@ -7,6 +7,7 @@ Both use the mapping defined here.
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
+from sim.scenario.models.charters import DOUBLE_MAJORITY
 from sim.rules.vocab import kinds, law
 from sim.scenario.models.charters import HOME, MATTERS, MEASURES, Charter, Vote, allowed, bits_of, up_to
 from sim.scenario.models.protocols import NameIndex
@@ -115,9 +116,11 @@ def power_clauses(charter: Charter, whole: Charter) -> Iterator[tuple[str, float
 def vote_clauses(vote: Vote, written: set[str], whole: Charter, names: NameIndex) -> Iterator[tuple[str, float]]:
     """Yield a voting procedure as fields of the `procedures` table."""
     if "rule" in written or "weighted" in written:
-        over, _, under = vote.rule.partition("/")
+        double = DOUBLE_MAJORITY.fullmatch(vote.rule)
+        over, _, under = (double[1] if double else vote.rule).partition("/")
         share = int(over) / int(under) if under else HALF
-        yield "rule", kinds.WEIGHTED_MAJORITY if vote.weighted else RULES.get(vote.rule, kinds.QUALIFIED_MAJORITY)
+        single = kinds.WEIGHTED_MAJORITY if vote.weighted else RULES.get(vote.rule, kinds.QUALIFIED_MAJORITY)
+        yield "rule", kinds.AND_POPULATION + kinds.SECOND_MAJORITIES.index(double[2]) if double else single
         yield "majority", share
     if "quorum" in written or vote.rule == "silence":
         yield "quorum", vote.quorum if vote.quorum is not None else 0.0 if vote.rule == "silence" else HALF

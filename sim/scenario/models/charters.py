@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, model_validator
 
+import re
 from sim.rules.vocab import kinds, law
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Cited, Identifier, Share, Strict, unknown_word
@@ -25,6 +26,7 @@ HELP_ONLY = ("aid", "defence")
 """Measures that are never taken against a government."""
 FIRST_AGAINST = MEASURES.index("envoys_recalled")
 NAMED_RULES = ("consensus", "silence", "unanimity", "majority", "leader")
+DOUBLE_MAJORITY = re.compile(f"majority and ([0-9]+/[0-9]+) of ({'|'.join(kinds.SECOND_MAJORITIES)})")
 """Named decision rules. A rule can also be a fraction such as 2/3."""
 ALL_MEMBERS, MOST_ORGANS = "members", 8
 MOST_MEN = 1_000_000
@@ -85,10 +87,11 @@ def _rule(written: Any) -> Any:
     """Validate a decision rule: a named rule or the required fraction of yes votes."""
     if written in NAMED_RULES:
         return written
-    over, _, under = str(written).partition("/")
+    double = DOUBLE_MAJORITY.fullmatch(str(written))
+    over, _, under = (double[1] if double else str(written)).partition("/")
     if over.isdigit() and under.isdigit() and 0 < int(over) <= int(under) <= 100:
         return written
-    raise ValueError(f"a rule is {', '.join(NAMED_RULES)} or a share such as 2/3, not {written}")
+    raise ValueError(f"a rule is {', '.join(NAMED_RULES)}, a share such as 2/3, or `majority and 2/3 of population`, not {written}")
 
 
 RuleOfDecision = Annotated[str, BeforeValidator(_rule)]
@@ -125,7 +128,8 @@ class Power(Strict):
 class Vote(Strict):
     """How a matter is decided. A bare rule is shorthand for `{rule: ...}`."""
 
-    rule: RuleOfDecision = Field("consensus", description="consensus, silence, unanimity, majority, leader, or a share: 2/3")
+    rule: RuleOfDecision = Field("consensus", description="consensus, silence, unanimity, majority, leader, a share such as 2/3, or a double majority such as "
+"`majority and 2/3 of population` (or of `gdp`, `army` or `weight`)")
     by: Identifier | None = Field(None, description="the organ that decides; defaults to all members")
     quorum: Annotated[Share, BeforeValidator(_share, json_schema_input_type=str | float)] | None = Field(
         None,

@@ -181,7 +181,7 @@ def check_procedures(review: ValidationContext) -> None:
         for matter, vote in organisation.charter.votes.items():
             path: KeyPath = ("organisations", name, "charter", "votes", matter)
             over, _, under = vote.rule.partition("/")
-            if under and int(over) / int(under) < HALF:
+            if under.isdigit() and int(over) / int(under) < HALF:
                 message = f"{vote.rule} is less than half, so a motion and its opposite could both pass"
                 review.error("rule-and-majority", path, message)
             _check_presence(review, path, vote)

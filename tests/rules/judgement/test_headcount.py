@@ -26,6 +26,8 @@ def test_the_count_before_the_vote_is_what_the_law_will_count(rule, mood):
     world, generator = small.world, np.random.default_rng(3)
     world.procedures["rule"], world.procedures["majority"], world.procedures["veto"] = rule, 0.5, -1
     world.seats["weight"][0] = 1.0
+    for size in ("population", "gdp", "active_military"):
+        world.states[size][[*MEMBERS]] = 7.0, 1.0, 3.0, 4.0, 2.0
     utilities = mood + np.array([0.5, 2.0, 0.0, -0.5, -1.0])
     for member, utility in zip(MEMBERS, utilities, strict=True):
         world.votes["utility"][0, member] = utility

@@ -21,6 +21,7 @@ RULES = (
     "a majority of {}",
     "a weighted majority of {}",
     "the leading power decides",
+    *(f"a majority with {{}} of the {base}" for base in ("population", "GDP", "armed forces", "weight")),
 )
 """A name for each of `kinds.DECISION_RULES`."""
 DISSENT = ("", " minus one", " minus two")
@@ -59,5 +60,5 @@ def _rule_name(charter: np.record, procedures: np.ndarray, has_veto: bool) -> st
     name = RULES[row["rule"]].format("two thirds" if abs(row["majority"] - 2 / 3) < 1e-3 else percent(float(row["majority"])))
     if row["rule"] == kinds.CONSENSUS:
         return name + DISSENT[charter["dissent"]]
-    is_ballot = kinds.UNANIMITY < row["rule"] < kinds.LEADING_POWER
+    is_ballot = kinds.UNANIMITY < row["rule"] != kinds.LEADING_POWER
     return f"{name} with a veto" if is_ballot and (has_veto or row["veto"] >= 0 or row["great_powers_veto"]) else name

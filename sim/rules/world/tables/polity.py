@@ -280,7 +280,7 @@ PROCEDURES = Table(
     ("O", "K"),
     "Charter 12: how the council decides on each matter (`kinds.MATTERS`).",
     (
-        integer("rule", "0..5", "`kinds.DECISION_RULES`"),
+        integer("rule", "0..9", "`kinds.DECISION_RULES`"),
         real("majority", "share", UNIT, "share of yes votes that a ballot needs"),
         real("quorum", "share", UNIT, "share of voting members that must be present"),
         flag("limited_format", "a decision may bind only the participants, if no member objects"),
