@@ -159,9 +159,11 @@ events:
             votes: {use_of_force: {binds: willing}, aid: {binds: willing}, statement: {binds: willing}}
             days: 1
             session_month: 12
+      - shift: {grievance_with: [UZB, CSTO], by: 0.10}
     source: >-
       decisions.yaml amendments_2010 (the treaty protocol in force 2012-12-19, applied from the signing on); charter.yaml Charter
-      12 (2010); one day for urgent requests is read from January and September 2022
+      12 (2010); one day for urgent requests is read from January and September 2022; the Uzbek reserve: it did not sign the
+      papers on forces
 
   bases_rule_2011:
     title: "Foreign bases on the land of a member need the consent of all members from now on"
