@@ -70,7 +70,8 @@ def adjust_attack(
     """
     p, measured = setting.parameters[0], setting.parameters[MEASURED]
     before, after = recorded_estrangement(measured, measured, inputs), recorded_estrangement(p, measured, inputs)
-    after += side * forgiven(side * (world.situation[0].estrangement - after), p.estrangement_margin * after)
+    # A card shifts a state by the same distance however far it has turned, so the margin is a share of a full turn.
+    after += side * forgiven(side * (world.situation[0].estrangement - after), p.estrangement_margin * inputs.resentment)
     feud = counted_feud(measured, inputs.heat)
     then = assumed_log_odds(measured, inputs, before, feud)
     now = assumed_log_odds(p, inputs, after, feud if p.feud_cap == measured.feud_cap else counted_feud(p, inputs.heat))

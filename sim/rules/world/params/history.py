@@ -59,7 +59,7 @@ HISTORY_ASSUMPTIONS: tuple[Parameter, ...] = (
            "share of both strengths below which a state presses a dispute by force less and less", UNSUPPORTED),
     assumed("usual_drift", 0.05, 0.0, 0.1, "index", "the turn between the patrons that nobody notices", UNSUPPORTED),
     assumed("estrangement_margin", 0.15, 0.05, 0.3, "share",
-           "share by which estrangement may differ from the record's without altering it", UNSUPPORTED),
+           "share of a full turn by which a recorded one may differ without altering history", UNSUPPORTED),
     assumed("bearable_loss", 0.5, 0.2, 0.8, "share", "share of its usual strength below which a power is seen to be in decline",
            UNSUPPORTED),
     assumed("bearable_discontent", 0.1, 0.0, 0.2, "index",
