@@ -1,4 +1,4 @@
-"""A user's rule of counting decides the votes, and the members foresee it."""
+"""A user's rule of counting decides the votes. `test_headcount.py` holds the members' forecasts to it."""
 
 import pytest
 
@@ -28,7 +28,7 @@ def test_a_double_majority_without_its_terms_says_how_to_write_them():
 
 
 @pytest.mark.extended
-def test_russia_with_most_of_the_population_can_no_longer_be_outvoted_and_sponsors_know_it():
+def test_russia_with_most_of_the_population_can_no_longer_be_outvoted():
     def motions(voting):
         rows = lab.batch("real-timeline", runs=60, change=[f"voting={voting}"], crises="both").decisions
         return rows.filter(organisation="CSTO", matter="use_of_force")
@@ -36,6 +36,4 @@ def test_russia_with_most_of_the_population_can_no_longer_be_outvoted_and_sponso
     ballot, double = motions("ballot"), motions("ballot and 65% of population")
     assert len(ballot.filter(vote_RUS="no", verdict="adopted")) > 3 and double.filter(vote_RUS="no", verdict="adopted").is_empty()
     adopted = double.filter(verdict="adopted")
-    assert (adopted["yes"] > adopted["no"]).all() and adopted["no"].any()
-    # Without foresight, the motions that Russia's no now defeats would be put as often as under a ballot.
-    assert len(double.filter(vote_RUS="no")) < 0.7 * len(ballot.filter(vote_RUS="no"))
+    assert (adopted["yes"] > adopted["no"]).all() and adopted["no"].sum() > 0

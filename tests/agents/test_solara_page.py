@@ -53,11 +53,15 @@ def test_steps_sliders_and_agents_change_the_run(address, tmp_path):
         page.locator(".v-input", has_text="Readiness to vote yes").get_by_role("slider").press("End")
         page.locator(".v-select").first.click()
         page.get_by_text("free rider", exact=True).click()
+        page.locator(".v-select", has_text="Who decides").click()
+        page.get_by_text("ballot", exact=True).click()
         page.get_by_role("button", name="Reset").click()
-        expect(page.get_by_text("1992-05-15, free rider, seed 1, vote_habit 3")).to_be_visible()
-        for year in (1993, 1994, 1995):
+        expect(page.get_by_text("1992-05-15, free rider, seed 1, voting ballot, vote_habit 3")).to_be_visible()
+        for year in range(1993, 2000):
             page.get_by_role("button", name="Step").click()
             expect(page.get_by_text(f"{year}-01-01, free rider")).to_be_visible()
+        expect(page.get_by_text(re.compile("Last roll call, 199.*Yes: .*Russia"))).to_be_visible()
+        expect(page.get_by_text("The force: ")).to_be_visible()
         expect(page.locator("img.widget-image")).to_have_count(3)
         page.screenshot(path=tmp_path / "page.png")
     assert not re.search("Traceback|FutureWarning", (tmp_path / "server.log").read_text())

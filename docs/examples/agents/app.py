@@ -1,4 +1,4 @@
-"""A page with sliders. Install the extra `viz`, then: solara run docs/examples/agents/app.py"""
+"""A page with the treaty's levers. Install the extra `viz`, then: solara run docs/examples/agents/app.py"""
 
 import datetime
 
@@ -6,31 +6,50 @@ from free_rider import FreeRider
 from grudge import Grudge
 from learner import Learner
 
-from sim.model import AllianceModel, State, start_of
+from sim.model import AllianceModel, State
 from sim.viz import AgentPortrayalStyle, Slider, SolaraViz, SpaceRenderer, Text, make_plot_component
 
-START = start_of("real-timeline")  # loaded once, so that a new run begins at once
 THEORIES = {"built-in": State, "grudge": Grudge, "free rider": FreeRider, "learner": Learner}
+AS_IT_IS = "as it is"
+LEVERS = {
+    "covers": ("What is covered", ["attack", "all"]),
+    "voting": ("Who decides", ["consensus", "ballot", "ballot and 65% of population"]),
+    "force": ("What goes (men)", ["none", "10000", "80000"]),
+}
 
 
 class YearByYear(AllianceModel):
     """The real timeline, with one year to a step."""
 
-    def __init__(self, theory="built-in", rng=1, vote_habit=None, appeal_habit=None):
-        given = {"vote_habit": vote_habit, "appeal_habit": appeal_habit}
-        parameters = {name: value for name, value in given.items() if value is not None}
-        super().__init__(START, rng=rng, state_class=THEORIES[theory], **parameters)
-        self.theory, self.parameters = theory, parameters
+    def __init__(self, theory="built-in", rng=1, **settings):
+        self.theory, self.last_vote = theory, None
+        self.changes = {name: value for name, value in settings.items() if value != AS_IT_IS}
+        super().__init__("real-timeline", rng=rng, state_class=THEORIES[theory], **self.changes)
 
     def step(self):
         self.go_to(datetime.date(self.date.year + 1, 1, 1))
+        votes = [one for one in self.rulings if one.crisis and one.choices and one.organisation == self.focus.code]
+        self.last_vote = votes[-1] if votes else self.last_vote
         self.datacollector.collect(self)
 
 
 def status(model):
-    members = ", ".join(state.code for state in model.focus.members) or "none yet"
-    changed = "".join(f", {name} {value:g}" for name, value in model.parameters.items())
+    members = ", ".join(state.title for state in model.focus.members) or "none yet"
+    changed = "".join(f", {name} {value}" for name, value in model.changes.items())
     return Text(f"{model.date}, {model.theory}, seed {model.seed_used}{changed}. Members: {members}")
+
+
+def force(model):
+    return Text(f"The force: {model.focus.rapid_force}.")
+
+
+def roll_call(model):
+    if (vote := model.last_vote) is None:
+        return Text("The council has not yet voted in a crisis.")
+    sides = {choice: [model.state(code).title for code in vote.voted(choice)] for choice in ("yes", "abstain", "no")}
+    votes = " ".join(f"{choice.capitalize()}: {', '.join(names)}." for choice, names in sides.items() if names)
+    motion = f"{vote.claim or vote.instrument} in {model.state(vote.target).title}: {vote.verdict}".replace("_", " ")
+    return Text(f"Last roll call, {vote.date}, on {motion}. {votes}")
 
 
 def portray(state):
@@ -39,11 +58,13 @@ def portray(state):
 
 
 def label_map(axes):
-    axes.set(xlabel="longitude of the capital", ylabel="latitude", title="Members in blue")
+    axes.set(xlabel="longitude of the capital", ylabel="latitude", title="Members in blue", xlim=(15, 85), ylim=(30, 60))
+    for state in model.states:
+        axes.annotate(state.title, state.pos, xytext=(0, 5), textcoords="offset points", ha="center", size=7)
 
 
-def slider(name, label, low, high):
-    return Slider(label, float(START.setting.parameters[name][0]), low, high, 0.1)
+def choice(label, values):
+    return {"type": "Select", "label": label, "value": values[0], "values": values}
 
 
 model = YearByYear()
@@ -55,14 +76,17 @@ page = SolaraViz(
     renderer,
     components=[
         status,
+        roll_call,
+        force,
+        make_plot_component(["defence_invoked", "defence_adopted", "rapid_force_served"]),
         make_plot_component(["credibility", "cohesion"]),
-        make_plot_component("members"),
     ],
     model_params={
-        "theory": {"type": "Select", "label": "Agents", "value": "built-in", "values": [*THEORIES]},
+        "theory": choice("Agents", [*THEORIES]),
+        **{lever: choice(label, [AS_IT_IS, *values]) for lever, (label, values) in LEVERS.items()},
         "rng": Slider("Seed", 1, 1, 100, 1),
-        "vote_habit": slider("vote_habit", "Readiness to vote yes", -1.0, 3.0),
-        "appeal_habit": slider("appeal_habit", "Readiness to ask for help", -4.0, 1.0),
+        "vote_habit": Slider("Readiness to vote yes", model.vote_habit, -1.0, 3.0, 0.1),
+        "appeal_habit": Slider("Readiness to ask for help", model.appeal_habit, -4.0, 1.0, 0.1),
     },
     name="Article 4",
 )

@@ -7,11 +7,9 @@ from math import log
 
 import numpy as np
 
-from sim.narration.law import RULES
-from sim.utils.language.messages import translate_message
 from sim.game.briefs.records import Effect, Tone
 from sim.game.core.scripted_crises import plain_title
-from sim.narration.law import rule_in_force
+from sim.narration.law import RULES, rule_in_force
 from sim.narration.names import instrument_words, sentence_case, state_in_sentence
 from sim.rules.compiler import call
 from sim.rules.judgement.terms import can_block
@@ -20,7 +18,7 @@ from sim.rules.vocab.number_format import percent
 from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.name_index import Names
 from sim.utils.language.messages import Message, translatable
-from sim.utils.language.translation import list_names, translate
+from sim.utils.language.translation import list_names, translate, translate_message
 
 BANDS = (0.07, 0.35, 0.65, 0.93)
 """The chances that divide the five words for odds."""
@@ -113,7 +111,8 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
     elif rule.rule == "simple_majority":
         words = translate("A majority decides. Abstentions do not count.", language)
     elif rule.rule.startswith("majority_and"):
-        words = f"{sentence_case(translate_message(RULES[kinds.DECISION_RULES.index(rule.rule)].fill(percent(rule.majority)), language))}."
+        double = RULES[kinds.DECISION_RULES.index(rule.rule)].fill(percent(rule.majority))
+        words = f"{sentence_case(translate_message(double, language))}."
     else:
         words = translate("It takes {share} of the votes.", language, share=percent(rule.majority))
     members = np.flatnonzero(np.isin(space.world.seats["status"][council], kinds.IN)).tolist()

@@ -34,7 +34,15 @@ from sim.rules.vocab import kinds, law
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.aid_costs import is_paid_for
 from sim.rules.world.pools import crisis_slot
-from sim.rules.world.queries import adds_obligations, has_limited_format, is_in_voting_body, is_member, noes_tolerated, is_double, weight_of_vote
+from sim.rules.world.queries import (
+    adds_obligations,
+    has_limited_format,
+    is_double,
+    is_in_voting_body,
+    is_member,
+    noes_tolerated,
+    weight_of_vote,
+)
 from sim.rules.world.row_types import WorldRows
 
 HALF = 0.5
@@ -114,7 +122,7 @@ def tally(world, motion):
 
 @rule
 def share_of_yes(world, motion, chosen):
-    """Return the share of yes among the votes that count in a ballot, as the rule `chosen` weighs them. Clauses 12.2, 12.7, 12.9."""
+    """Return the share of yes among the votes that count, as the rule `chosen` weighs them. Clauses 12.2, 12.7, 12.9."""
     proposal = world.proposals[motion]
     procedure = world.procedures[proposal.organisation, proposal.matter]
     yes, base, abstention_counts = 0.0, 0.0, procedure.abstention_counts == 1 or adds_obligations(world, motion)

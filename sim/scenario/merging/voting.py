@@ -40,7 +40,11 @@ def rule_for(voting: str) -> str | None:
     if double := DOUBLE.fullmatch(words):
         share = SHARES.get(double[1], double[1].replace(" ", "").replace("%", "/100"))
         over, _, under = share.partition("/")
-        return f"majority and {share} of {double[2]}" if over.isdigit() and under.isdigit() and 0 < int(over) <= int(under) <= 100 else None
+        return (
+            f"majority and {share} of {double[2]}"
+            if over.isdigit() and under.isdigit() and 0 < int(over) <= int(under) <= 100
+            else None
+        )
     words = words.removesuffix(" majority") if re.match(r"two|three|[0-9]", words) else words
     fraction = re.fullmatch(r"([0-9]{1,2}) ?/ ?([0-9]{1,2})", words)
     if fraction is None:

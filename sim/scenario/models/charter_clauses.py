@@ -7,9 +7,8 @@ Both use the mapping defined here.
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from sim.scenario.models.charters import DOUBLE_MAJORITY
 from sim.rules.vocab import kinds, law
-from sim.scenario.models.charters import HOME, MATTERS, MEASURES, Charter, Vote, allowed, bits_of, up_to
+from sim.scenario.models.charters import DOUBLE_MAJORITY, HOME, MATTERS, MEASURES, Charter, Vote, allowed, bits_of, up_to
 from sim.scenario.models.protocols import NameIndex
 
 NOBODY = -1

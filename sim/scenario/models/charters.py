@@ -4,6 +4,7 @@ The vocabulary has three lists: cases, measures and matters. An organisation ord
 rung allowed in each case. It has no powers beyond those written.
 """
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import reduce
@@ -11,7 +12,6 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 from pydantic import BeforeValidator, Field, model_validator
 
-import re
 from sim.rules.vocab import kinds, law
 from sim.scenario.errors import did_you_mean
 from sim.scenario.models.common import Cited, Identifier, Share, Strict, unknown_word
@@ -91,7 +91,9 @@ def _rule(written: Any) -> Any:
     over, _, under = (double[1] if double else str(written)).partition("/")
     if over.isdigit() and under.isdigit() and 0 < int(over) <= int(under) <= 100:
         return written
-    raise ValueError(f"a rule is {', '.join(NAMED_RULES)}, a share such as 2/3, or `majority and 2/3 of population`, not {written}")
+    raise ValueError(
+        f"a rule is {', '.join(NAMED_RULES)}, a share such as 2/3, or `majority and 2/3 of population`, not {written}"
+    )
 
 
 RuleOfDecision = Annotated[str, BeforeValidator(_rule)]
@@ -128,8 +130,11 @@ class Power(Strict):
 class Vote(Strict):
     """How a matter is decided. A bare rule is shorthand for `{rule: ...}`."""
 
-    rule: RuleOfDecision = Field("consensus", description="consensus, silence, unanimity, majority, leader, a share such as 2/3, or a double majority such as "
-"`majority and 2/3 of population` (or of `gdp`, `army` or `weight`)")
+    rule: RuleOfDecision = Field(
+        "consensus",
+        description="consensus, silence, unanimity, majority, leader, a share such as 2/3, or a double majority such as "
+        "`majority and 2/3 of population` (or of `gdp`, `army` or `weight`)",
+    )
     by: Identifier | None = Field(None, description="the organ that decides; defaults to all members")
     quorum: Annotated[Share, BeforeValidator(_share, json_schema_input_type=str | float)] | None = Field(
         None,
