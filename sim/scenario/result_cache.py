@@ -36,8 +36,8 @@ Result = TypeVar("Result")
 FOLDER = "checked-scenarios"  # not "scenarios": mods are installed there if the cache and the home are one folder
 ON_DISK, IN_MEMORY = 40, 6
 """How many results are cached. One of the real timeline takes 5 MB on disk and 13 MB in memory."""
-WRITES_PER_PROCESS = 8
-"""A process that derives more results, such as a sweep, would only push the useful ones off the disk."""
+WRITES_PER_PROCESS, WRITES_PER_SCENARIO = 8, 2
+"""A process that derives more results, such as a loop over designs, would only push the useful ones off the disk."""
 PACKAGE = Path(__file__).parents[1]
 UNUSED_FOLDERS = (
     "__pycache__", "_shipped", "gui", "game", "seats", "table_import",
@@ -90,7 +90,8 @@ _memory: OrderedDict[tuple[str, str], Entry] = OrderedDict()
 """By main file and key."""
 _lock = Lock()
 """Guards `_memory`, because scenarios are loaded from several threads."""
-_written: set[str] = set()
+_written: dict[str, list[str]] = {}
+"""The main files of each result that this process has stored, by key."""
 
 
 def cached_result(
@@ -165,7 +166,7 @@ def _from_disk(key: str, adapters: Mapping[type, Adapter]) -> tuple[Entry | None
         if stored_key != key or sources.digest() != digest:
             return None, stored_key == key
         return None if result is None else Entry(sources, digest, warnings, from_plain_data(result, adapters)), False
-    except (EOFError, ValueError, TypeError, ScenarioError):  # another program wrote it, or a file has just changed
+    except EOFError, ValueError, TypeError, ScenarioError:  # another program wrote it, or a file has just changed
         return None, False
 
 
@@ -175,13 +176,14 @@ def _write(key: str, entry: Entry, adapters: Mapping[type, Adapter], is_edited: 
     A scenario that has just been edited is likely to be edited again before its next use, and storing it takes a third as long as
     checking it. So only its digest is stored, and the result follows once the same files are used again.
     """
-    if key not in _written and len(_written) >= WRITES_PER_PROCESS:
+    variants = sum(mains == entry.sources.mains for mains in _written.values())
+    if key not in _written and (len(_written) >= WRITES_PER_PROCESS or variants >= WRITES_PER_SCENARIO):
         return
-    _written.add(key)
+    _written[key] = entry.sources.mains
     path = usable_folder(FOLDER) / key
     try:
         result = None if is_edited else to_plain_data(entry.result, adapters)
-    except (TypeError, RecursionError):  # a scenario that cannot be stored is still valid
+    except TypeError, RecursionError:  # a scenario that cannot be stored is still valid
         return
     if write_checksummed(path, marshal.dumps((key, tuple(entry.sources), entry.digest, entry.warnings, result))):
         prune_oldest(path.parent, ON_DISK)

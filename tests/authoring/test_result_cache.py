@@ -34,7 +34,7 @@ def stored(tmp_path, monkeypatch):
     folder.mkdir()
     monkeypatch.setattr(result_cache, "usable_folder", lambda name: folder)
     monkeypatch.setattr(result_cache, "_memory", OrderedDict())
-    monkeypatch.setattr(result_cache, "_written", set())
+    monkeypatch.setattr(result_cache, "_written", {})
     monkeypatch.setattr(result_cache, "IN_MEMORY", 0)
     monkeypatch.setenv("ARTICLE4_HOME", str(tmp_path / "home"))
     monkeypatch.chdir(tmp_path)

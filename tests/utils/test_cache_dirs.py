@@ -156,7 +156,7 @@ def test_only_unchanged_unpacked_scenarios_are_evicted(cache, tmp_path, monkeypa
 def test_installed_scenarios_survive_a_check_in_a_folder_that_is_cache_and_home(cache, monkeypatch):
     monkeypatch.setenv("ARTICLE4_HOME", str(cache))
     monkeypatch.setattr(result_cache, "ON_DISK", 1)
-    monkeypatch.setattr(result_cache, "_written", set())  # a process stores only its first few scenarios
+    monkeypatch.setattr(result_cache, "_written", {})  # a process stores only its first few scenarios
     (cache / "scenarios").mkdir(parents=True, mode=0o700)
     essays = [cache / "scenarios" / f"essay-{number}.yaml" for number in range(3)]
     for essay in essays:

@@ -6,10 +6,11 @@ differently with their direct effects, and all scripted amendments and messages.
 """
 
 import datetime
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
+from heapq import merge
+from itertools import chain, groupby, islice, repeat
 from typing import NamedTuple
 
 import numpy as np
@@ -29,6 +30,8 @@ WRITTEN = (kinds.E_AMENDED, kinds.E_MESSAGE, kinds.E_EDIT)
 LINES = 12
 """The number of differing events shown in each example."""
 STORIES = 3
+STRIDE = 730
+"""The days that are simulated at a time."""
 
 Happened = tuple[str, str, str, str, str]
 """The identity of an event: kind, who, whom, organisation and the name of its detail or scripted event."""
@@ -88,18 +91,21 @@ class ComparedEvent(NamedTuple):
         return sentence(self.part.events[self.place], names, motion_descriptions(self.part.rulings, names))
 
 
-def chronicle(start: Start, seed: int, changed: frozenset[str] = frozenset()) -> Iterator[ComparedEvent]:
-    """Yield a run's events, except quiet and untitled ones, those in `WRITTEN`, and the `changed` ones with their effects."""
-    names = start.names
-    effects = effects_of(start.scenario, names) if changed else []
-    script, script_day, direct = "", 0, set()
-    for part in Run(start, seed).live():
+def chronicle(start: Start, seed: int, changed: Mapping[str, frozenset[int]]) -> Iterator[ComparedEvent]:
+    """Yield a run's events, except quiet and untitled ones, those in `WRITTEN`, and the `changed` ones with their effects.
+
+    The run is simulated only as far as it is read.
+    """
+    names, run = start.names, Run(start, seed)
+    script, script_day, direct = "", 0, frozenset[int]()
+    ends = [run.last_day + 1] if start.agents else range(run.day + STRIDE, run.last_day + STRIDE + 1, STRIDE)
+    for part in (part for end in ends for part in run.live(min(end, run.last_day + 1))):
         names = names.with_renames(part.events)
         for place, (_, day, number, who, whom, organisation, subject, detail, _) in enumerate(part.events.tolist()):
             kind = EVENTS[number]
             if number in (kinds.E_HAPPENED, kinds.E_CHOSEN):
                 script, script_day = names.events[subject] if subject < len(names.events) else "", day
-                direct = {brought for key in effects[subject] for brought in BRINGS.get(key, ())} if script in changed else set()
+                direct = changed.get(script, frozenset())
                 if script in changed or (number == kinds.E_HAPPENED and not names.words("events", script)):
                     continue
             if kind.is_quiet or number in WRITTEN or (day == script_day and number in direct):
@@ -115,37 +121,41 @@ def chronicle(start: Start, seed: int, changed: frozenset[str] = frozenset()) ->
             yield ComparedEvent(day, identity, part, place, names.renames)
 
 
+def _changed_by_side(starts: Sequence[Start]) -> list[dict[str, frozenset[int]]]:
+    """Return for each scenario the events that the two define differently, with the kinds of event that they bring."""
+    changed = changed_events(*(start.scenario for start in starts))
+    return [
+        {
+            name: frozenset(kind for effect in effects for kind in BRINGS.get(effect, ()))
+            for name, effects in zip(start.names.events, effects_of(start.scenario, start.names), strict=True)
+            if name in changed
+        }
+        for start in starts
+    ]
+
+
+def _differing_days(
+    starts: Sequence[Start], changed: Sequence[Mapping[str, frozenset[int]]], seed: int
+) -> Iterator[list[Difference]]:
+    """Yield, for each day that has any, the events that occur in only one scenario, the first scenario's first."""
+    sides = (
+        zip(chronicle(start, seed, own), repeat(side)) for side, (start, own) in enumerate(zip(starts, changed, strict=True))
+    )
+    for day, group in groupby(merge(*sides, key=lambda one: one[0].day), key=lambda one: one[0].day):
+        events, found = [*group], []
+        surplus = Counter((event.identity, side) for event, side in events)
+        surplus -= Counter((event.identity, 1 - side) for event, side in events)
+        for event, side in events if surplus else ():
+            if surplus[event.identity, side] > 0:
+                surplus[event.identity, side] -= 1
+                found.append(Difference(day, event.identity[0], event.text(starts[side].names), side == 1))
+        if found:
+            yield found
+
+
 def differences(first: Start, second: Start, seed: int) -> Iterator[Difference]:
-    """Yield the events that occur in only one scenario for a seed, by day, with the first scenario's first within a day."""
-    starts = (first, second)
-    changed = changed_events(first.scenario, second.scenario)
-    sides = [_by_day(chronicle(start, seed, changed)) for start in starts]
-    for day in sorted({*sides[0], *sides[1]}):
-        counted = [Counter(event.identity for event in side.get(day, ())) for side in sides]
-        for place, side in enumerate(sides):
-            alone = counted[place] - counted[1 - place]
-            for event in side.get(day, ()) if alone else ():
-                if alone[event.identity] > 0:
-                    alone[event.identity] -= 1
-                    yield Difference(day, event.identity[0], event.text(starts[place].names), place == 1)
-
-
-def _by_day(events: Iterable[ComparedEvent]) -> Mapping[int, list[ComparedEvent]]:
-    """Group events by day, preserving their order."""
-    days = defaultdict(list)
-    for event in events:
-        days[event.day].append(event)
-    return days
-
-
-def first_divergence(first: Start, second: Start, seed: int) -> Divergence:
-    """Return the first divergence of two scenarios for a seed."""
-    found: list[Difference] = []
-    for difference in differences(first, second, seed):
-        if found and difference.day != found[0].day:
-            break
-        found.append(difference)
-    return Divergence(seed, tuple(found))
+    """Yield the events that occur in only one scenario for a seed, by day."""
+    return chain.from_iterable(_differing_days((first, second), _changed_by_side((first, second)), seed))
 
 
 def first_divergences(
@@ -153,8 +163,9 @@ def first_divergences(
 ) -> list[Divergence]:
     """Return the first divergence for each seed. `go_on` receives the number done and returns False to stop."""
     found: list[Divergence] = []
+    changed = _changed_by_side((first, second))
     for seed in seeds:
-        found.append(first_divergence(first, second, seed))
+        found.append(Divergence(seed, tuple(next(_differing_days((first, second), changed, seed), ()))))
         if not go_on(len(found)):
             break
     return found

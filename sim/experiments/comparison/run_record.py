@@ -24,7 +24,7 @@ class RunRecord:
         self.first_day, self.last_day = run.day, run.last_day
         self._changes: dict[int, tuple[BufferLayout, np.ndarray, np.ndarray]] = {}
         """For some days, which words of the world state differ from the start, and their values. Whole copies are too large."""
-        self._latest = (0, run.space)
+        self._first, self._latest = self.start.space, (0, run.space)
         self._values: dict[tuple[str, int], float | None] = {}
         for day in range(self.first_day, self.last_day + 1, CHECKPOINT_DAYS):
             self._keep(day, run.space)
@@ -60,9 +60,10 @@ class RunRecord:
         return self._latest[1]
 
     def _keep(self, day: int, space: StateBuffer) -> None:
-        words, first = space.buffer.view(np.int64), self.start.space
-        first = first if space.drawn is first.drawn else resized(first, space.drawn)
-        indices = np.flatnonzero(words != first.buffer.view(np.int64)).astype(np.int32)
+        if space.drawn is not self._first.drawn:
+            self._first = resized(self.start.space, space.drawn)
+        words = space.buffer.view(np.int64)
+        indices = np.flatnonzero(words != self._first.buffer.view(np.int64)).astype(np.int32)
         self._changes[day] = (space.drawn, indices, words[indices])
 
     def opening_of(self, crisis: Milestone) -> np.record | None:

@@ -58,10 +58,11 @@ def about_expression(expression: str, day: int) -> Callable[[PairSearch], Path |
 
 
 def trace(change: TheChange, questions: Mapping[str, Question]) -> dict[str, Trace]:
-    """Answer each question from a sample of its pairs. Each pair is simulated once."""
+    """Answer each question from a sample of its pairs. Each pair is simulated once, so those that serve several come first."""
     asked: dict[int, list[str]] = defaultdict(list)
-    for name, question in questions.items():
-        for seed in question.seeds[:SAMPLE]:
+    uses = Counter(seed for question in questions.values() for seed in question.seeds)
+    for name, question in sorted(questions.items(), key=lambda item: len(item[1].seeds)):  # a rare difference has no choice
+        for seed in sorted(question.seeds, key=lambda seed: (seed not in asked, -uses[seed]))[:SAMPLE]:
             asked[seed].append(name)
     paths: dict[str, dict[int, Path | None]] = {name: {} for name in questions}
     for seed in sorted(asked):
