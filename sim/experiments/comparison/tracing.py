@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from sim.experiments.comparison.causes import cause_in, sizes_in
@@ -58,19 +58,29 @@ def about_expression(expression: str, day: int) -> Callable[[PairSearch], Path |
 
 
 def trace(change: TheChange, questions: Mapping[str, Question]) -> dict[str, Trace]:
-    """Answer each question from a sample of its pairs. Each pair is simulated once, so those that serve several come first."""
+    """Answer each question from a sample of its pairs. The sample ends once its majority is certain."""
+    paths: dict[str, dict[int, Path | None]] = {name: {} for name in questions}
+    for size in (SAMPLE // 2 + 1, SAMPLE):
+        undecided = {name: one for name, one in questions.items() if len({*map(bool, paths[name].values())}) != 1}
+        for seed, names in sorted(_shared_sample(undecided, paths, size).items()):
+            search = search_pair(change, seed)
+            for name in names:
+                paths[name][seed] = questions[name].ask(search)
+            del search  # or two pairs would be in memory at once
+    return {name: commonest(own) for name, own in paths.items()}
+
+
+def _shared_sample(questions: Mapping[str, Question], done: Mapping[str, Collection[int]], size: int) -> dict[int, list[str]]:
+    """Return the questions for each pair, so that each has `size` with those `done`. Pairs that serve several come first."""
     asked: dict[int, list[str]] = defaultdict(list)
     uses = Counter(seed for question in questions.values() for seed in question.seeds)
     for name, question in sorted(questions.items(), key=lambda item: len(item[1].seeds)):  # a rare difference has no choice
-        for seed in sorted(question.seeds, key=lambda seed: (seed not in asked, -uses[seed]))[:SAMPLE]:
+        seeds = sorted(
+            (seed for seed in question.seeds if seed not in done[name]), key=lambda seed: (seed not in asked, -uses[seed])
+        )
+        for seed in seeds[: size - len(done[name])]:
             asked[seed].append(name)
-    paths: dict[str, dict[int, Path | None]] = {name: {} for name in questions}
-    for seed in sorted(asked):
-        search = search_pair(change, seed)
-        for name in asked[seed]:
-            paths[name][seed] = questions[name].ask(search)
-        del search  # or two pairs would be in memory at once
-    return {name: commonest(own) for name, own in paths.items()}
+    return asked
 
 
 def commonest(paths: Mapping[int, Path | None]) -> Trace:
