@@ -1,11 +1,13 @@
 """Count the chain from appeal to outcome while one run goes on, as a batch does at its end."""
 
+from typing import Any
+
 import numpy as np
 
 from sim.results.counts import CHAIN
 from sim.results.raw import PER_DEPLOYMENT, doubled, trimmed
 from sim.rules.engine.batch_loop import collect, collect_first
-from sim.rules.engine.harvest import PER_CRISIS, PER_RULING, crises_through, harvest, with_room
+from sim.rules.engine.harvest import PER_CRISIS, PER_RULING, Harvest, crises_through, harvest, with_room
 from sim.rules.vocab import kinds, theatre
 from sim.rules.world.layout import Setting, World
 
@@ -22,6 +24,14 @@ class Ledger:
         self._found = harvest(world, 1, FIRST_ROWS, FIRST_ROWS + len(world.crises))
         self._rulings, self._counts = 0, dict[str, float]()
         collect_first(world, self._found, 0)
+
+    def __getstate__(self) -> dict[str, Any]:
+        """Return the state with plain arrays, since tables cannot be copied."""
+        return vars(self) | {"_found": [*self._found]}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        """Restore a copy."""
+        vars(self).update(state, _found=Harvest(*(table.copy() for table in state["_found"])))
 
     def note(self, world: World, setting: Setting) -> None:
         """Take the events and decisions that wait in a world's ring buffers, and leave them there."""

@@ -480,7 +480,7 @@ def test_a_collector_with_all_three_kinds_of_reporters(start):
 def test_the_built_in_collector_notes_every_day(start):
     the_model = lived(AllianceModel(start, rng=1), 10)
     table = the_model.datacollector.get_model_vars_dataframe()
-    assert list(table.columns) == list(reporters.REPORTERS)
+    assert list(table.columns) == [*reporters.REPORTERS, *the_model.chain]
     assert len(table) == 11
     assert table["members"].iloc[-1] == len(the_model.focus.members)
 

@@ -203,7 +203,7 @@ def test_released_results_compare_and_show_only_what_they_stored():
     assert read("out/comparison.json")["others"][0]["runs"] == 6
     assert lab.Results(first).summary["names"]["states"]["ARM"] == "ARM"
     assert lab.Results(second).summary["names"]["states"]["ARM"] == "Armenia"
-    assert "Crises brought before a council" in lab.Results(first)._repr_html_()
+    assert "Appeals and their outcomes" in lab.Results(first)._repr_html_()
 
 
 def test_partitions_from_before_the_table_of_deals_merge():

@@ -36,20 +36,18 @@ class YearByYear(AllianceModel):
 def status(model):
     members = ", ".join(state.title for state in model.focus.members) or "none yet"
     changed = "".join(f", {name} {value}" for name, value in model.changes.items())
-    return Text(f"{model.date}, {model.theory}, seed {model.seed_used}{changed}. Members: {members}")
-
-
-def force(model):
-    return Text(f"The force: {model.focus.rapid_force}.")
+    run = f"{model.date}, {model.theory}, seed {model.seed_used}{changed}."
+    parts = run, f"Members: {members}.", f"The force: {model.focus.rapid_force}.", roll_call(model)
+    return Text("\n\n".join(parts), style="white-space: pre-line")
 
 
 def roll_call(model):
     if (vote := model.last_vote) is None:
-        return Text("The council has not yet voted in a crisis.")
+        return "The council has not yet voted in a crisis."
     sides = {choice: [model.state(code).title for code in vote.voted(choice)] for choice in ("yes", "abstain", "no")}
     votes = " ".join(f"{choice.capitalize()}: {', '.join(names)}." for choice, names in sides.items() if names)
     motion = f"{vote.claim or vote.instrument} in {model.state(vote.target).title}: {vote.verdict}".replace("_", " ")
-    return Text(f"Last roll call, {vote.date}, on {motion}. {votes}")
+    return f"Last roll call, {vote.date}, on {motion}. {votes}"
 
 
 def portray(state):
@@ -76,8 +74,6 @@ page = SolaraViz(
     renderer,
     components=[
         status,
-        roll_call,
-        force,
         make_plot_component(["defence_invoked", "defence_adopted", "rapid_force_served"]),
         make_plot_component(["credibility", "cohesion"]),
     ],

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.commands.batch import MOST_JOBS
+from sim.cli.commands.sweep import print_outcomes, sweep_and_print
 from sim.cli.common import DONE
 from sim.cli.options import (
     AsRecordedOption,
@@ -17,12 +18,12 @@ from sim.cli.options import (
     ShardOption,
     UncertainOption,
 )
-from sim.cli.output import TableOutput, write_json
+from sim.cli.output import write_json
 from sim.experiments.batch.limits import LARGEST_SEED, MOST_RUNS
 from sim.experiments.drivers.options import ExecutionOptions, RunOptions, recorded_until, uncertainty, usable_cores
 
 if TYPE_CHECKING:
-    from sim.experiments.comparison.outcome_names import NamedOutcome
+    pass
 
 
 def command(
@@ -109,8 +110,6 @@ def command(
     way = ExecutionOptions(jobs or usable_cores(), fresh=fresh, cluster=cluster, shard=shard)
     makes_room, out = way.makes_room(out), out or Path("compared")
     if ballot and len(names) > 1 and not list_outcomes:
-        from sim.cli.commands.sweep import sweep_and_print
-
         request = comparisons.ComparisonRequest(names, changes, options, partings or 0, factorial, agents, tuple(outcome or ()))
         grid = comparisons.worlds_by_voting_rules(request)
         sweep_and_print(grid, out, way, makes_room=makes_room, quiet=quiet, as_json=as_json)
@@ -133,14 +132,3 @@ def command(
         wanted = {"outcomes": bool(outcome), "paths": bool(partings), "tables": tables}
         print_comparison(out, result.comparison, result.consequences, page, **wanted)
     return DONE
-
-
-def print_outcomes(outcomes: "list[NamedOutcome]", as_json: bool) -> None:
-    """Print the names that `--outcome` accepts. The JSON form spells out those that the table gives as patterns."""
-    from sim.experiments.comparison.outcome_names import outcomes_block
-
-    if as_json:
-        write_json([{"name": one.name, "kind": one.kind, "meaning": one.title, "given": one.given} for one in outcomes], indent=2)
-    else:
-        block = outcomes_block(outcomes)
-        TableOutput().table(block.head, block.rows, note=block.note)

@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.commands.batch import MOST_JOBS
-from sim.cli.commands.compare import print_outcomes
 from sim.cli.common import DONE
 from sim.cli.options import AgentsOption, ClusterOption, Crises, ListOutcomesOption, SetOption, ShardOption
 from sim.cli.output import TableOutput, print_notice, write_json
@@ -17,6 +16,7 @@ from sim.experiments.drivers.options import ExecutionOptions, usable_cores
 from sim.utils.command_lines import quote_word
 
 if TYPE_CHECKING:
+    from sim.experiments.comparison.outcome_names import NamedOutcome
     from sim.experiments.drivers.sweeps import SweepRequest
     from sim.experiments.sweep.findings import SweepFindings
 
@@ -146,3 +146,14 @@ def print_sweep(findings: "SweepFindings", page: Path | None) -> None:
         paper.line(f"Caution: {caution}")
     print_notice(f"{folder / 'runs.parquet'} has every run, {folder / 'points.parquet'} the points")
     print_notice(f"For a report with charts, run: article4 report {quote_word(folder)}")
+
+
+def print_outcomes(outcomes: "list[NamedOutcome]", as_json: bool) -> None:
+    """Print the names that `--outcome` accepts. The JSON form spells out those that the table gives as patterns."""
+    from sim.experiments.comparison.outcome_names import outcomes_block
+
+    if as_json:
+        write_json([{"name": one.name, "kind": one.kind, "meaning": one.title, "given": one.given} for one in outcomes], indent=2)
+    else:
+        block = outcomes_block(outcomes)
+        TableOutput().table(block.head, block.rows, note=block.note)

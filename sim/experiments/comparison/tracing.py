@@ -39,7 +39,7 @@ class Trace(NamedTuple):
     cause: str = ""
     """The nearest cause among the steps, in plain words."""
     sizes: tuple[str, ...] = ()
-    """The assumed parameters that the steps pass through."""
+    """The assumed parameters on the paths of at least a third of the pairs, the commonest first."""
 
 
 def about_milestone(key: Key, side: int) -> Callable[[PairSearch], Path | None]:
@@ -86,9 +86,11 @@ def _shared_sample(questions: Mapping[str, Question], done: Mapping[str, Collect
 def commonest(paths: Mapping[int, Path | None]) -> Trace:
     """Return the commonest of the paths of some seeds among those with the commonest last step."""
     shapes = {seed: tuple(NUMBERS.sub("", step) for step in path) for seed, path in paths.items() if path}
+    passed = Counter(size for path in paths.values() for size in sizes_in(path or ()))
+    sizes = tuple(size for size, count in passed.most_common() if 3 * count >= len(paths))
     if 2 * len(shapes) <= len(paths):
-        return Trace((), None, len(paths), len(shapes), 0)
+        return Trace((), None, len(paths), len(shapes), 0, sizes=sizes)
     whole, last = Counter(shapes.values()), Counter(shape[-1] for shape in shapes.values())
     seed = max(shapes, key=lambda one: (last[shapes[one][-1]], whole[shapes[one]], -len(shapes[one])))
     path = paths[seed] or ()
-    return Trace(tuple(map(str, path)), seed, len(paths), len(shapes), whole[shapes[seed]], cause_in(path), sizes_in(path))
+    return Trace(tuple(map(str, path)), seed, len(paths), len(shapes), whole[shapes[seed]], cause_in(path), sizes)

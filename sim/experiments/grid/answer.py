@@ -9,7 +9,7 @@ from sim.experiments.batch.answers.words import counted
 from sim.experiments.batch.crisis_outcomes import PREFIX
 from sim.experiments.formatting.numbers import percentage
 from sim.experiments.grid.designs import is_of_treaty
-from sim.experiments.grid.estimates import CHAIN, LOST, MONEY, Sample, difference, measures_of
+from sim.experiments.grid.estimates import CHAIN, LOST, MONEY, Sample, article_in, difference, measures_of
 from sim.experiments.grid.parts import SHARE, Assumption, Cell, Grid, Measure, Row, World
 from sim.experiments.grid.sizes import plain_name, resized_words
 from sim.experiments.grid.table import CellRuns, row_of
@@ -104,8 +104,7 @@ def _effect(grid: Grid) -> str:
     rows = [row for row in grid.rows if row.cells[1 - row.reference].figures]
     if not rows:
         return "No two designs could be compared."
-    noun, article = "settings" if rows[0].sizes else "scenarios", grid.measures[CHAIN[0]].title.removesuffix(" is invoked")
-    article = article if article.startswith("Article") else article.lower()
+    noun, article = "settings" if rows[0].sizes else "scenarios", article_in(grid.worlds.values())
     clauses = {
         "defence_adopted": (f"{article} is adopted more often", f"{article} is adopted less often", "adoption"),
         "fights_lost": ("fights are lost more often", "fights are lost less often", "the share of lost fights"),
@@ -136,7 +135,7 @@ def _extremes(grid: Grid) -> str:
             for cell in row.cells
             if (figure := cell.figures.get(name)) and figure.value is not None
         }
-        title = grid.measures[CHAIN[0]].title.replace("invoked", "adopted") if name == CHAIN[1] else measure.title
+        title = f"{sentence_case(article_in(grid.worlds.values()))} is adopted" if name == CHAIN[1] else measure.title
         unit = " % of runs" if measure.unit == SHARE else ""
         ends = [f"{measure.level(values[label])}{unit} ({label})" for label in sorted(values, key=values.__getitem__)]
         sentences += [f"{title}: from {ends[0]} to {ends[-1]}."] if ends else []

@@ -34,11 +34,16 @@ class Sample(NamedTuple):
         return ratio + (self.amounts - ratio * self.cases) / self.cases.mean()
 
 
+def article_in(worlds: Collection[World]) -> str:
+    """Return the name that some scenarios share for the promise of defence. Not every charter numbers it."""
+    articles = {world.article for world in worlds if world.article.startswith("Article")}
+    return articles.pop() if len(articles) == 1 else "collective defence"
+
+
 def measures_of(worlds: Collection[World]) -> dict[str, Measure]:
     """Return the built-in measures, in the words that all the scenarios share."""
-    articles = {world.article for world in worlds if world.article.startswith("Article")}  # not every charter numbers it
     forces = {world.force for world in worlds}
-    article = sentence_case(articles.pop() if len(articles) == 1 else "collective defence")
+    article = sentence_case(article_in(worlds))
     force = sentence_case(forces.pop() if len(forces) == 1 else "the rapid force")
     measures = (
         Measure("defence_invoked", f"{article} is invoked", "% of runs", SHARE),

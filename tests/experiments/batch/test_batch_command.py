@@ -158,7 +158,9 @@ def test_several_scenarios_share_their_seeds(compared):
 def test_the_same_world_under_another_name_differs_in_nothing(compared):
     out, told = compared
     same = told["comparison"]["others"][0]
-    for entry in (*same["statistics"], *same["members"]):
+    for entry in (
+        one for one in (*same["statistics"], *same["members"]) if one.get("name") != "days_to_deploy"
+    ):  # no force comes
         assert (entry["n"], entry["value"], entry["low"]) == (40, 0.0, -entry["high"]), entry
     for name in ("runs", "decisions", "deployments"):
         assert table(out / "same", name).equals(table(out / "minimal", name))
@@ -170,7 +172,7 @@ def test_the_comparison_is_that_of_the_runs(compared):
     assert (other["scenario"], other["runs"]) == ("peaceful", 40)
     first, second = table(out / "minimal", "runs"), table(out / "peaceful", "runs")
     differing = 0
-    for entry in other["statistics"]:
+    for entry in (one for one in other["statistics"] if one["name"] != "days_to_deploy"):
         difference = second[entry["name"]].cast(float) - first[entry["name"]].cast(float)
         assert entry["value"] == pytest.approx(difference.mean(), rel=1e-9, abs=1e-12)
         assert entry["low"] <= entry["value"] <= entry["high"]

@@ -10,7 +10,8 @@ from batch_world import SIX, perform, start_of, table
 
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.markdown import with_answers
-from sim.experiments.batch.render import CLASSES, blocks, headline
+from sim.experiments.batch.council.crisis_tables import HELP
+from sim.experiments.batch.render import blocks, headline
 from sim.experiments.batch.summary import STATISTICS
 from sim.experiments.batch.tables import YEARLY
 from sim.experiments.formatting.tables import as_markdown
@@ -57,9 +58,9 @@ def test_every_statistic_is_a_finite_column_and_a_row_of_the_summary(results):
     told = {row["name"]: row for row in summary["statistics"]}
     assert list(told) == [statistic.name for statistic in STATISTICS]
     for statistic in STATISTICS:
-        values = runs[statistic.name].cast(pl.Float64).to_numpy()
+        values = runs[statistic.name].cast(pl.Float64).drop_nulls().to_numpy()
         assert np.isfinite(values).all(), statistic.name
-        assert told[statistic.name]["n"] == RUNS
+        assert told[statistic.name]["n"] == len(values) and (len(values) == RUNS or statistic.name == "days_to_deploy")
         assert told[statistic.name]["value"] == pytest.approx(values.mean())
         assert told[statistic.name]["low"] <= told[statistic.name]["value"] <= told[statistic.name]["high"]
 
@@ -68,8 +69,8 @@ def test_every_yearly_quantity_is_in_the_series():
     assert {field.name for field in YEARS.fields} == {"year", *YEARLY}
 
 
-def test_every_instrument_has_its_class_in_the_table_of_appeals():
-    assert sorted(word for _, words in CLASSES for word in words) == sorted(kinds.INSTRUMENTS)
+def test_every_instrument_has_its_class():
+    assert sorted(["none", *(word for words in HELP.values() for word in words)]) == sorted(kinds.INSTRUMENTS)
 
 
 def test_the_summary_is_plain_data_and_readable(results):
@@ -77,7 +78,7 @@ def test_the_summary_is_plain_data_and_readable(results):
     assert json.loads((path / "summary.json").read_text(encoding="utf-8")) == summary
     text = (path / "summary.md").read_text(encoding="utf-8")
     assert text == with_answers(as_markdown(blocks(summary), headline(summary)), [batch_answer(summary)])
-    for title in ("Membership by year", "Appeals and their outcomes", "Why motions failed", "Run statistics"):
+    for title in ("Membership by year", "Who asked, who blocked and what came", "Why motions failed", "Run statistics"):
         assert f"## {title}" in text
     assert re.search(r"\bnan\b|-0\.0+\b[^0-9]", text.lower()) is None
 
@@ -257,7 +258,7 @@ def test_a_statistic_is_what_its_definition_says(results, lives, name):
     path, _ = results
     runs = table(path, "runs")
     few = TOLD_LIVES if name in ("crises", "drugs_seized") else RUNS
-    found = [float(ANEW[name](one)) for one in lives[:few]]
+    found = [None if (value := ANEW[name](one)) is None else float(value) for one in lives[:few]]
     assert found == pytest.approx(runs[name].cast(pl.Float64).to_list()[:few])
     if name not in NEVER_HERE:
         assert len(set(found)) > 1 or name in ("survives", "deployed"), "a number that is always the same shows nothing"

@@ -1,13 +1,15 @@
 """What a batch says of a crisis, from small tables whose answers are known."""
 
 from datetime import date
+from types import SimpleNamespace
 
 import polars as pl
 import pytest
 
-from sim.experiments.batch.council import crisis_totals as module
-from sim.experiments.batch.council.crisis_tables import COUNTED_RUNS, crisis_totals
-from sim.experiments.batch.council.findings import crisis_row
+from sim.experiments.batch.council import crisis_tables as module
+from sim.experiments.batch.council.crises_block import crises_block
+from sim.experiments.batch.council.crisis_counts import count_crises
+from sim.experiments.batch.council.crisis_entries import crisis_totals
 from sim.experiments.batch.council.recorded_events import common_title, recorded_wars
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -23,7 +25,12 @@ CRISIS = {
     "peak": 0.8,
     "appealed": True,
     "sought": "peacekeepers",
+    "response": "none",
     "best_response": "none",
+    "aggressor": "AZE",
+    "risk": "war",
+    "ended": DAY,
+    "dead": 10.0,
     "troops_arrived": False,
     "outcome": "territory_lost",
 }
@@ -35,11 +42,14 @@ MOTION = {
     "verdict": "objection",
     "reason": "",
     "last": True,
+    "business": "",
+    "yes": 2,
+    "abstain": 0,
     "no": 0,
     "vote_RUS": "yes",
     "vote_KAZ": "yes",
 }
-FORCE = {"instrument": "rapid_reaction_force", "arrived": DAY}
+FORCE = {"instrument": "rapid_reaction_force", "arrived": DAY, "event": "war", "left": DAY, "gone": DAY, "troops": 1000.0}
 VETO = {"no": 1, "vote_RUS": "no"}
 UNLAWFUL = {"verdict": None, "reason": "border incident"}
 GRANT = {"verdict": "adopted", "granted": "peacekeepers"}
@@ -52,14 +62,16 @@ def totals(folder, crises, decisions=(), deployments=()):
         usual = {"seed": 0, "faulted": False, "crisis": 1, "organisation": "CSTO", **usual}
         frame = pl.DataFrame([usual, *(usual | row for row in rows)])[1:]
         frame.with_columns(pl.col(pl.String).replace("", None)).write_parquet(folder / f"{name}.parquet")
-    pl.DataFrame({"seed": range(len(crises)), **dict.fromkeys(COUNTED_RUNS, 0)}).write_parquet(folder / "runs.parquet")
-    [entry] = crisis_totals(folder, "CSTO")["crisis_totals"]
+    pl.DataFrame({"seed": range(len(crises))}).write_parquet(folder / "runs.parquet")
+    [entry] = crisis_totals(count_crises(folder, "CSTO"), "CSTO")
     return entry
 
 
 def worded(entry):
     summary = {"counts": {"runs": entry["runs"], "faulted": 0}, "charter": {"rapid_force": "KSOR"}, "record": {}}
-    return crisis_row(summary | {"names": {"events": {"war": "War"}}}, entry, 1, 2)
+    names = {"events": {"war": "War"}, "states": {"ARM": "Armenia"}}
+    [row] = crises_block(summary | {"names": names, "crisis_totals": [entry]}).rows
+    return SimpleNamespace(title=row[0], cells=row[3:7])
 
 
 @pytest.mark.parametrize(
@@ -77,12 +89,13 @@ def worded(entry):
     ],
 )
 def test_only_what_stops_the_request_blocks_it(tmp_path, motions, expected):
-    assert worded(totals(tmp_path, [{}], motions)).cells[1] == expected
+    response = "peacekeepers" if expected == "nobody" else "none"
+    assert worded(totals(tmp_path, [{"response": response}], motions)).cells[1] == expected
 
 
 def test_aid_without_payers_blames_no_voter(tmp_path):
     entry = totals(tmp_path, [{"sought": "material_aid"}], [VETO | {"instrument": "material_aid", "verdict": "nobody_pays"}])
-    assert worded(entry).cells == ("ARM aid 100 %", "no payers 100 %", "nothing 100 %", "land is ceded 100 %")
+    assert worded(entry).cells == ("aid 100 %", "no payers 100 %", "nothing 100 %", "land is ceded 100 %")
 
 
 @pytest.mark.parametrize(
@@ -100,8 +113,8 @@ def test_what_comes_is_what_arrives(tmp_path, crisis, motions, forces, expected)
 
 
 def test_a_state_that_does_not_ask_the_organisation(tmp_path):
-    assert worded(totals(tmp_path, [{"appealed": False}])).cells[:2] == ("ARM no appeal", "-")
-    assert worded(totals(tmp_path, [{"organisation": "UN"}])).cells[:2] == ("ARM elsewhere 100 %", "-")
+    assert worded(totals(tmp_path, [{"appealed": False}])).cells[:2] == ("no appeal", "-")
+    assert worded(totals(tmp_path, [{"organisation": "UN"}])).cells[:2] == ("help elsewhere 100 %", "-")
 
 
 def test_a_crisis_has_its_usual_year_and_is_marked_if_that_varies(tmp_path):

@@ -10,7 +10,8 @@ import pytest
 from batch_world import MINIMAL, ROOT, command, table
 
 from sim.experiments.batch.answers.batch import batch_answer
-from sim.experiments.batch.council.findings import appeals_block, council_text, crises_block, findings_block, main_crises
+from sim.experiments.batch.council.crises_block import crises_block
+from sim.experiments.batch.council.findings import council_text, findings_block
 from sim.experiments.batch.council.voting_rule import voting_sentence
 from sim.experiments.batch.metadata_reader import read_summary
 from sim.experiments.batch.render import headline
@@ -84,7 +85,7 @@ def test_the_summary_and_the_report_keep_the_tables_and_a_notebook_has_the_answe
 def test_the_totals_are_those_of_the_tables(batch):
     folder, _, summary = batch
     crises, decisions = table(folder, "crises"), table(folder, "decisions").filter(organisation="CSTO")
-    for entry in main_crises(summary, 12):
+    for entry in (entry for entry in summary["crisis_totals"] if entry["event"]):
         rows = crises.filter(event=entry["event"], target=entry["target"])
         assert (entry["crises"], entry["date"]) == (len(rows), str(rows["date"].sort()[(len(rows) - 1) // 2]))
         assert sum(request["appeals"] for request in entry["requests"]) == len(rows.filter("appealed", organisation="CSTO"))
@@ -108,17 +109,17 @@ def test_the_gravest_appeals_are_those_of_the_tables(batch):
 
 def test_only_history_is_on_record(batch):
     summary = batch[2]
-    rows = {row[0][:4] + row[2][:3]: row[-1] for row in reversed(crises_block(summary, 1000).rows)}
+    rows = {row[0][:4] + row[1][:3].upper(): row[-1] for row in reversed(crises_block(summary).rows)}
     assert [rows[key] for key in ("2022KAZ", "2022ARM", "2020ARM")] == ["troops", "mission", "no appeal"]
     fiction = summary | {"record": {event: row | {"historical": False} for event, row in summary["record"].items()}}
-    assert "on record" not in repr([batch_answer(fiction), crises_block(fiction), appeals_block(fiction)])
+    assert "on record" not in repr([batch_answer(fiction), crises_block(fiction)])
 
 
 def test_the_report_dates_a_crisis_by_most_runs(batch, tmp_path):
     folder = shutil.copytree(batch[0], tmp_path / "copy")
     early = [entry | {"first": "1066-10-14"} for entry in batch[2]["appeals"]]
     (folder / "summary.json").write_text(json.dumps(batch[2] | {"appeals": early}), encoding="utf-8")
-    assert "1066-10-14" not in page(folder) and "<td>2022-01-04</td>" in page(folder)
+    assert "1066-10-14" not in page(folder) and "2022 January unrest" in page(folder)
 
 
 def test_a_variants_own_crises_and_measures_always_appear(tmp_path):

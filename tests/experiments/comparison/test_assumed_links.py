@@ -6,10 +6,9 @@ import numpy as np
 import pytest
 
 from sim import lab
-from sim.experiments.comparison.assumptions import LINKS, _with_own_parameters
+from sim.experiments.grid import sizes
 from sim.rules.engine.run import Run
 from sim.rules.world import uncertainty
-from sim.rules.world.parameters import PARAMETERS
 from sim.rules.world.params.history import HISTORY_ASSUMPTIONS
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -30,10 +29,13 @@ def assumptions(out):
     return {(one["name"], one["parameters"][0]): one for one in other["assumptions"]}
 
 
-def test_every_assumption_of_living_history_is_checked():
-    checked = {name for link in LINKS for name in link.parameters}
-    routine = {"named_leader_age", "shortest_tenure"}  # they only time regular exits, which a comparison does not trace
-    assert {one.name for one in HISTORY_ASSUMPTIONS} - routine <= checked <= {one.name for one in PARAMETERS}
+@pytest.mark.parametrize(
+    ("all_runs", "seeds", "expected"),
+    [(400, 200, (0, 0)), (2000, 1000, (1, 166)), (1800, 300, (1, 150)), (20_000, 10_000, (5, 300)), (60_000, 10, (0, 0))],
+)
+def test_other_sizes_add_at_most_a_third_to_the_runs(all_runs, seeds, expected):
+    count, pairs = sizes.affordable(all_runs, seeds)
+    assert (count, pairs) == expected and 4 * count * pairs <= all_runs / 3
 
 
 @pytest.fixture(scope="module")
@@ -63,9 +65,9 @@ def test_no_sample_of_the_assumptions_breaks_a_run(sampled):
         assert not np.isnan(run.finish()[0]["value"]).any() and run.fault is None
 
 
-def test_without_a_link_the_baseline_still_repeats_the_record():
+def test_at_half_a_size_the_baseline_still_repeats_the_record():
     """Otherwise both scenarios would lose the wars that the link favours, and every difference in them would seem to need it."""
-    start = _with_own_parameters(build(load("real-timeline")), next(one for one in LINKS if "estrangement_war" in one.parameters))
+    start = sizes._with_value(build(load("real-timeline")), "estrangement_force", 2.0)
     runs = [Run(start, seed) for seed in range(4)]
     for run in runs:
         run.finish()
@@ -73,23 +75,34 @@ def test_without_a_link_the_baseline_still_repeats_the_record():
 
 
 @pytest.mark.extended
-def test_a_deterred_attack_names_deterrence_and_how_to_sweep_it(tmp_path):
+def test_a_deterred_attack_names_deterrence_and_its_effect_at_other_sizes(tmp_path, monkeypatch):
+    monkeypatch.setattr(sizes, "SPARE", 2.0)
+    monkeypatch.setattr(sizes, "LEAST_PAIRS", 40)
     (tmp_path / "majority.yaml").write_text(MAJORITY, encoding="utf-8")
     options = {"runs": 40, "seeds_parted": 3, "as_recorded_until": "2022-01-01", "outcomes": "armenia_sept_2022"}
     change = (*PEACE, "parameters.own_help=0")  # a patron that can come alone deters as much under any rule
     lab.compare("real-timeline", tmp_path / "majority.yaml", change=change, out=tmp_path, jobs=1, **options)
     named = assumptions(tmp_path)
     assert [parameter for name, parameter in named if name == "armenia_sept_2022"] == ["deterrence_weight"]
-    assert named["armenia_sept_2022", "deterrence_weight"]["without"] == pytest.approx(0.0, abs=0.03)
+    resized = named["armenia_sept_2022", "deterrence_weight"]["resized"]
+    half, same, twice = (change for change, _, _ in resized["changes"])
+    assert resized["sizes"] == [0.6, 1.2, 2.4] and twice <= same < half <= 0.0
+    again = (*change, "parameters.deterrence_weight=0.6")
+    direct = lab.compare("real-timeline", tmp_path / "majority.yaml", change=again, jobs=1, **options)
+    assert half == pytest.approx(direct.differences.row(0, named=True)["difference"], abs=0.03)
     summary = (tmp_path / "comparison.md").read_text(encoding="utf-8")
-    assert "--vary deterrence_weight --vary deterrence_usual_belief --outcome armenia_sept_2022" in summary
+    assert "--vary deterrence_weight --outcome armenia_sept_2022" in summary
 
 
 @pytest.mark.extended
 @pytest.mark.filterwarnings("ignore:.*none of 10 runs has a value")
-@pytest.mark.parametrize(("variant", "outcome"), [("ballot-2010", "troops_to_osh"), ("karabakh-settled-1997", "karabakh_2020")])
-def test_a_vote_or_a_settled_dispute_names_no_assumption(variant, outcome, tmp_path):
+@pytest.mark.parametrize(
+    ("variant", "outcome", "groups"),
+    [("ballot-2010", "troops_to_osh", {"vote"}), ("karabakh-settled-1997", "karabakh_2020", set())],
+)
+def test_a_vote_names_only_its_own_weights_and_a_settled_dispute_nothing(variant, outcome, groups, tmp_path):
     result = lab.compare("real-timeline", variant, runs=10, seeds_parted=2, out=tmp_path, jobs=1, outcomes=outcome)
     answer = result.differences.row(0, named=True)
     assert answer["low"] * answer["high"] > 0.0
-    assert outcome not in {name for name, _ in assumptions(tmp_path)}
+    assert {size.partition("_")[0] for name, size in assumptions(tmp_path) if name == outcome} <= groups
+    assert not any("resized" in entry for entry in assumptions(tmp_path).values())

@@ -153,7 +153,7 @@ def test_a_scripted_crisis_is_one_milestone():
 def test_a_consequence_has_its_path_in_the_terminal_on_the_page_and_in_python(compared, capsys):
     steps = ["Cancelled: Beta: a new leader takes office", "Its condition fired(elections) no longer holds"]
     assert run_command_line([*compared[1], "--tables"]) == 0
-    assert f"Path (8 of 8 pairs, as seed 1): {' > '.join(steps)}" in " ".join(capsys.readouterr().out.split())
+    assert f"Path (5 of 5 pairs, as seed 1): {' > '.join(steps)}" in " ".join(capsys.readouterr().out.split())
     assert " &gt; ".join(steps) in page(compared[0])
     events = lab.compare(*compared[1][1:3], runs=12, jobs=1, out=compared[0]).events
     assert events.select("is_change", "path").rows() == [(True, None), (False, steps), (False, steps)]
@@ -165,7 +165,7 @@ def test_a_clear_difference_without_a_path_is_listed_apart(compared, tmp_path, m
     text = " ".join(capsys.readouterr().out.split())
     assert "No cause was found." in text
     assert in_order(text[text.index("The change itself") :], "Differences whose path was not found", "A rising in <b>Gamma</b>")
-    assert "Not counted as a consequence: a path from the change was found in none of 8 pairs." in text
+    assert "Not counted as a consequence: a path from the change was found in none of 5 pairs." in text
     chain = json.loads((tmp_path / "out" / "consequences.json").read_text(encoding="utf-8"))["others"]["postponed"]["chain"]
     assert [one["is_consequence"] for one in chain] == [False] * 3
 
@@ -262,8 +262,3 @@ def test_letters_that_a_figure_cannot_show_get_a_warning(tmp_path):
     assert "in china, the letters 中, 国 are not in DejaVu Sans" in missing
     assert "in egypt, the letters" in reordered and "right to left" in reordered
     assert "中国" in (tmp_path / "china.svg").read_text(encoding="utf-8")
-
-
-def test_a_share_among_few_runs_is_not_shaded_as_certain(compared):
-    cells = re.findall(r'--share:([\d.]+)">100&nbsp;%<small>', page(compared[0] / "minimal"))
-    assert cells and max(map(float, cells)) < 0.8

@@ -145,7 +145,7 @@ def test_runs_that_differ_by_chance_alone_have_no_paths(monkeypatch):
 def test_a_path_needs_most_of_the_examined_pairs():
     usual, rare = (("change", f"motive {value}") for value in (-1.5, -2.5)), ("change", "vote")
     found = commonest({1: rare, **dict(zip((2, 3), usual, strict=True)), 4: None})
-    assert found == (("change", "motive -1.5"), 2, 4, 3, 2, "Motive -1.5.")
+    assert found == (("change", "motive -1.5"), 2, 4, 3, 2, "Motive -1.5.", ())
     assert commonest({1: rare, 2: None}).steps == ()
 
 

@@ -177,7 +177,7 @@ def test_csv_exports_have_the_titles_and_headings_of_the_page(whole):
         headings["does-the-difference-between-the-scenarios-hold"]
         == "world,outcome,change,differs at,same sign,sign mostly reverses where"
     )
-    assert headings["appeals-and-their-outcomes"].startswith("crisis,state,council,asked,")
+    assert headings["who-asked-who-blocked-and-what-came"].startswith("crisis,state,happens in runs,asks for,")
     assert "membership-by-year" in headings
     assert any(Path("figures").glob("tutorial-*-influences.pdf"))
 
@@ -192,5 +192,5 @@ def test_python_and_the_command_compare_the_voting_rules_of_one_scenario():
     lab.compare("tutorial", ballot=True, runs=4, out="python")
     assert contents("python") == contents("command")
     assert run("compare tutorial tutorial --ballot") == 2
-    with pytest.raises(ValueError, match="name only one"):
+    with pytest.raises(ValueError, match="name one scenario"):
         lab.compare("tutorial", "tutorial", ballot=True)

@@ -216,3 +216,22 @@ def test_unrelated_worlds_stand_side_by_side_and_a_comparison_of_treaties_leads_
     assert fits(rules.stdout) and re.search(r"(?s)KSOR.*Consensus.*Ballot.*Changed: Voting rule in crises", rules.stdout)
     placebo = ("--set", "B:parameters.vote_habit=1", "--runs", 6, "--partings", 0, "--out", tmp_path / "other")
     assert command("compare", "siberia", "siberia", *placebo).returncode == 0 and not (tmp_path / "other" / "grid.csv").exists()
+
+
+@extended
+def test_the_best_design_is_measured_again_at_half_and_twice_its_assumed_size(war, tmp_path):
+    def assumption():
+        lab.sweep(war, vary=["force=as-is,none,forward,fourfold", "voting", "covers"], runs=100, out=tmp_path)
+        return json.loads((tmp_path / "findings.json").read_text())["grid"]
+
+    grid = assumption()
+    found, cells = grid["assumption"], grid["rows"][0]["cells"]
+    assert found["parameter"] == "standby_share" and found["resized"]["sizes"] == [0.01, 0.02, 0.04]
+    best = cells[found["cell"]]
+    assert best["is_best"] and found["resized"]["changes"][1][0] == pytest.approx(best["figures"]["lost"]["change"])
+    vary = [f"{path}={','.join(dict.fromkeys(('as-is', value)))}" for path, value in best["settings"].items()]
+    direct = lab.sweep(war, vary=vary, runs=100, change=["parameters.standby_share=0.01"]).table
+    assert found["resized"]["changes"][0][0] == pytest.approx(
+        direct.filter(design=best["design"], measure="lost")["change"][0], abs=0.03
+    )
+    assert assumption() == grid

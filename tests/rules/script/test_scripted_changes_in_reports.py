@@ -2,7 +2,7 @@
 
 from script_world import loaded
 
-from sim.experiments.batch.council.findings import target_name
+from sim.experiments.batch.council.findings import name_on
 from sim.experiments.batch.runner import labels_of
 from sim.game.article.compose import compose
 from sim.game.article.timeline import timeline_of_run
@@ -23,5 +23,4 @@ def test_the_article_has_the_title_the_coup_and_the_new_name():
 
 def test_a_batch_calls_a_state_by_its_name_at_the_time():
     labels = labels_of(build(loaded(COUP), crises="scripted"), ())
-    appeals = ({"target": "BOR", "event": "war", "first": day} for day in ("2003-05-16", "2003-05-17"))
-    assert [target_name(labels, appeal) for appeal in appeals] == ["Borland", "Newland"]
+    assert [name_on(labels, "BOR", day) for day in ("2003-05-16", "2003-05-17")] == ["Borland", "Newland"]
