@@ -22,6 +22,7 @@ from sim.experiments.comparison.story.questions import own_questions
 from sim.experiments.comparison.story.story import Story, interval_words
 from sim.experiments.comparison.story.wording import Wording
 from sim.experiments.formatting.numbers import percentage
+from sim.experiments.grid.parts import Resized
 from sim.experiments.grid.sizes import plain_name
 from sim.narration.names import sentence_case
 from sim.utils.language.messages import Message
@@ -227,7 +228,8 @@ class _Comparison:
         yield from () if findings.asked or self.story.is_declined or self.story.has_members_in_headline else self._members()
         if self.language != ENGLISH:  # the rest is about the English tables below
             return
-        assumed = [one["parameters"][0] for one in self.explained.get("assumptions", ()) if one["name"] in names]
+        entries = [one for one in self.explained.get("assumptions", ()) if one["name"] in names]
+        assumed = [one["parameters"][0] for one in entries if not ("resized" in one and Resized(**one["resized"]).is_steady)]
         if links := [*dict.fromkeys(map(plain_name, assumed))]:
             yield f"This rests on the assumed {', and the assumed '.join(links[:2])}."
         has_changes = any(one.is_clear for one in outcomes)

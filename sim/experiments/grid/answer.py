@@ -92,7 +92,8 @@ def notes_of(grid: Grid) -> Iterator[str]:
         yield "The scenarios have different crises: compare within each."
     if one := grid.assumption:
         row = grid.rows[one.row]
-        yield f"{ASSUMED[one.measure][0]} rests on the assumed {plain_name(one.parameter)}."
+        verb = "hardly depends" if one.resized and one.resized.is_steady else "rests"
+        yield f"{ASSUMED[one.measure][0]} {verb} on the assumed {plain_name(one.parameter)}."
         if one.resized:
             where = f"In {row.label}, " * (len(grid.rows) > 1)
             what = f"“{row.cells[one.cell].design}” changes {'the losses' if one.measure == LOST else 'it'}"

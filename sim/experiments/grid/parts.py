@@ -64,7 +64,14 @@ class Measure:
             return "-"
         if self.unit == SHARE:
             return percentage(value)
-        return fixed(value, 0 if self.unit in ("days", "million USD") or abs(value) >= 100 else 1 if abs(value) >= 1 else 2)
+        return fixed(
+            value,
+            0
+            if self.unit == "million USD" or abs(value) >= (10 if self.unit == "days" else 100)
+            else 1
+            if abs(value) >= 1
+            else 2,
+        )
 
 
 @dataclass(frozen=True)
@@ -128,6 +135,12 @@ class Resized:
     pairs: int
     sizes: list[float]
     changes: list[tuple[float | None, float | None, float | None]]
+
+    @property
+    def is_steady(self) -> bool:
+        """Whether the other sizes move the difference by less than a quarter."""
+        half, same, twice = (value for value, _, _ in self.changes)
+        return same is not None and all(one is not None and abs(one - same) < abs(same) / 4.0 for one in (half, twice))
 
 
 @dataclass(frozen=True)

@@ -14,6 +14,8 @@ from sim.experiments.grid.parts import SHARE, Cell, Figure, Grid, Measure, Row, 
 
 REFUSES, FAILURE = "refuses_", "failure"
 """The prefix of the columns with each member's chance of refusing a design, and the column that says why a cell has no runs."""
+NOTABLE_LOSS, NOTABLE_COST = 0.01, 0.02
+"""A share of fights, and a part of the cost. Smaller differences between designs are mostly chance."""
 
 
 class CellRuns(NamedTuple):
@@ -67,7 +69,10 @@ def _scores(figures: Mapping[str, Figure]) -> tuple[float, float] | None:
 
 
 def _beats(first: tuple[float, float], second: tuple[float, float]) -> bool:
-    return first != second and first[0] <= second[0] and first[1] <= second[1]
+    """Return whether a design is notably better on losses or on cost, and notably worse on neither."""
+    margins = NOTABLE_LOSS, NOTABLE_COST * max(first[1], second[1])
+    gains = [(other - own, margin) for own, other, margin in zip(first, second, margins, strict=True)]
+    return any(gain > margin for gain, margin in gains) and all(gain >= -margin for gain, margin in gains)
 
 
 def tidy_table(grid: Grid) -> pl.DataFrame:

@@ -14,7 +14,7 @@ MOST_DRAWN = 48
 """The cells of the largest chain that is drawn. The tables have all."""
 CLEAR = "A shaded figure differs from the first of its group by more than chance, on the same seeds."
 DESIGNS = (
-    "No other design both loses less and costs less than a blue one. Help is how often a council grants troops, and Days how "
+    "No other design beats a blue one on losses or on cost without being worse on the other. Help is how often a council grants troops, and Days how "
     "soon half of them are there. Would refuse names the members whose chance of refusing to ratify the change on the first "
     "day is 10 % or more; without a number it is 90 % or more. The runs impose it on all of them."
 )

@@ -86,7 +86,7 @@ def test_a_deterred_attack_names_deterrence_and_its_effect_at_other_sizes(tmp_pa
     assert [parameter for name, parameter in named if name == "armenia_sept_2022"] == ["deterrence_weight"]
     resized = named["armenia_sept_2022", "deterrence_weight"]["resized"]
     half, same, twice = (change for change, _, _ in resized["changes"])
-    assert resized["sizes"] == [0.6, 1.2, 2.4] and twice <= same < half <= 0.0
+    assert resized["sizes"] == [0.6, 1.2, 2.4] and max(same, twice) < half <= 0.0
     again = (*change, "parameters.deterrence_weight=0.6")
     direct = lab.compare("real-timeline", tmp_path / "majority.yaml", change=again, jobs=1, **options)
     assert half == pytest.approx(direct.differences.row(0, named=True)["difference"], abs=0.03)

@@ -112,6 +112,7 @@ def test_the_headline_names_the_best_design_only_if_there_is_one():
     text, unbeaten = headline([("A", 0.5, 100), ("B", 0.1, 300), ("C", 0.6, 200)])
     assert text == "“B” protects Tajikistan best: 10 % of fights are lost, against 50 % with “A”." and unbeaten == ["A", "B"]
     assert headline([("A", 0.5, 100), ("B", 0.5, 300)])[0].startswith("No design protects Tajikistan clearly better")
+    assert headline([("A", 0.5, 100), ("B", 0.4975, 150), ("C", 0.5025, 99)])[1] == ["A", "C"]
     assert "“C” costs less" in headline([("A", 0.5, 100), ("B", 0.1, 300), ("C", 0.1025, 200)])[0]
 
 
