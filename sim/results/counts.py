@@ -136,10 +136,10 @@ def fights_lost(chunk: RunResults) -> np.ndarray:
 
 
 def days_to_deploy(chunk: RunResults) -> np.ndarray:
-    """Return the mean days from the council's vote until half of its force was in a fight; NaN for a run in which none was."""
+    """Return the mean days from the council's vote until half of a force with rapid units was in a fight; NaN if none was."""
     forces, runs = chunk.deployments[chunk.kept], np.nonzero(chunk.kept)[0]
     is_fight = np.append(chunk.crises["outcome"] >= 0, False)[crisis_of_forces(chunk)]
-    chosen = is_fight & (forces["organisation"] == chunk.focus) & (forces["half_strength"] > 0)
+    chosen = is_fight & (forces["organisation"] == chunk.focus) & has_rapid_units(forces) & (forces["half_strength"] > 0)
     days = (forces["half_strength"] - forces["decided"])[chosen]
     total, count = (np.bincount(runs[chosen], weights, len(chunk.runs)) for weights in (days, None))
     return np.where(count > 0, total / np.maximum(count, 1), np.nan)

@@ -130,6 +130,8 @@ def sweep_and_print(
         write_json(values | {"cautions": findings.cautions}, indent=2)
     elif not quiet:
         print_sweep(findings, page)
+    for failure in findings.grid.failures() if findings.grid and (quiet or as_json) else ():
+        screen.warn(f"warning: not simulated: {failure}")
 
 
 def print_sweep(findings: "SweepFindings", page: Path | None) -> None:

@@ -1,22 +1,23 @@
 """Lay out a grid's answer on one screen. What does not fit is left to the page."""
 
 from collections.abc import Iterator, Sequence
+from itertools import zip_longest
 
 from rich.cells import set_cell_size
 
 from sim.cli.layout.answers import HEIGHT, WIDTH, Line
 from sim.cli.layout.wrapping import columns, wrap
 from sim.experiments.batch.answers.words import counted, short_title
-from sim.experiments.grid.answer import likely_refusers, notes_of, ranked, refusers
-from sim.experiments.grid.estimates import DAYS, HELP, LOST, MONEY
-from sim.experiments.grid.parts import SHARE, Grid
+from sim.experiments.grid.answer import notes_of, ranked, refusers
+from sim.experiments.grid.estimates import CHAIN, DAYS, HELP, LOST, MONEY
+from sim.experiments.grid.parts import SHARE, Cell, Grid
 from sim.utils.escaping import for_terminal, single_line
 
 COLUMN, MOST_COLUMNS, MOST_FAILURES = 9, 6, 3
 NAME, REFUSERS = 31, 20
 """The columns for a design's name, and for the members that would refuse it."""
 HEADS = {
-    "defence_adopted": ("adopted", "% runs"), "days_to_deploy": ("half in", "days"), "fights_lost": ("fights", "lost %"),
+    "defence_adopted": ("adopted", "% runs"), "days_to_deploy": ("half of", "it, days"), "fights_lost": ("fights", "lost %"),
     "members_end": ("members", "at end"),
 }  # fmt: skip
 
@@ -30,16 +31,17 @@ def grid_lines(grid: Grid, height: int = HEIGHT, width: int = WIDTH) -> list[Lin
         failures[MOST_FAILURES:]
     )
     command = one.command if (one := grid.assumption) and not one.resized else ""
-    end = _text(" ".join(notes_of(grid)) + " To halve and double it:" * bool(command), width) + [Line(_safe(command))] * bool(
-        command
-    )
+    end = _text(" ".join(notes_of(grid, is_brief=True)) + " To halve and double it:" * bool(command), width) + [
+        Line(_safe(command))
+    ] * bool(command)
     end += _text(f"A simulation, not a record. {_legend(grid)}".strip(), width)
     room = max(4, height - len(top) - sum(-(-columns(line.text) // WIDTH) for line in end))
     body = [*_design_lines(grid, has_beaten=True)] if grid.ranks_designs else chain_lines(grid)
     if grid.ranks_designs and len(body) > room:
         body = [*_design_lines(grid, has_beaten=False), Line("The page also has the designs that others beat.")]
     if len(body) > room:
-        body = [*body[: room - 1], Line(f"The page has {counted(len(body) - room + 1, 'more line')}.")]
+        unchanged = [line for line in body[room - 2 :] if line.is_bold][:1] * (len(grid.rows) == 1)
+        body = [*body[: room - 1 - len(unchanged)], *unchanged, Line("The page has the rest of the table.")]
     reasons = [line for row in grid.rows if row.why for line in _text(f"{row.label}: {row.why}", width, hanging=2)]
     shorter = [line for row in grid.rows if row.why for line in _text(f"{row.label}: {_first(row.why)}", width, hanging=2)]
     return [*top, *body, *next(lines for lines in (reasons, shorter, []) if not lines or len(body) + len(lines) <= room), *end]
@@ -51,7 +53,7 @@ def _first(reasons: str) -> str:
 
 def _legend(grid: Grid) -> str:
     if grid.ranks_designs:
-        return "+ marks a design that no other beats on both losses and cost."
+        return "+: no design beats it. Help: troops are granted. Days: until half are there. m USD: all members' cost."
     return "* differs by more than chance." * any(len(row.cells) > 1 for row in grid.rows)
 
 
@@ -59,7 +61,11 @@ def chain_lines(grid: Grid) -> list[Line]:
     """Return the chain as a table of at most `WIDTH` columns."""
     names = grid.shown[:MOST_COLUMNS]
     room, heads = WIDTH - COLUMN * len(names), [_head(grid, name) for name in names]
-    lines = [Line(" " * room + "".join(f"{_safe(head[part]):>{COLUMN}}"[-COLUMN:] for head in heads)) for part in range(2)]
+    corner = "" if grid.measures[CHAIN[0]].title.startswith("Article") else "Collective defence:", ""
+    lines = [
+        Line(set_cell_size(corner[part], room) + "".join(f"{_safe(head[part]):>{COLUMN}}"[-COLUMN:] for head in heads))
+        for part in range(2)
+    ]
     labels = [row.label if len(grid.rows) > 1 else "" for row in grid.rows]
     is_beside = max(map(columns, labels)) + 1 + max(columns(cell.design) for row in grid.rows for cell in row.cells) <= room
     for row, label in zip(grid.rows, labels, strict=True):
@@ -83,7 +89,7 @@ def _head(grid: Grid, name: str) -> Sequence[str]:
     """Return the two lines of a column's heading."""
     title = grid.measures[name].title
     if name == "defence_invoked":
-        return title.removesuffix(" is invoked") if title.startswith("Article") else "defence", "invoked %"
+        return title.removesuffix(" is invoked") if title.startswith("Article") else "", "invoked %"
     if name == "rapid_force_fought":
         return "force" if title.startswith("The ") else _cut(title.partition(" goes")[0], COLUMN - 1), "fights %"
     return HEADS.get(name) or (name[: COLUMN - 1], name[COLUMN - 1 :][: COLUMN - 1] or "%" * (grid.measures[name].unit == SHARE))
@@ -94,14 +100,18 @@ def _design_lines(grid: Grid, has_beaten: bool) -> Iterator[Line]:
     yield Line(f"{'':<{NAME + 2}}{'help %':>7}{'days':>5}{'lost %':>7}{'m USD':>6}  would refuse")
     for row in grid.rows:
         yield from [Line(_safe(row.label))] * (len(grid.rows) > 1)
-        for cell in (cell for cell in ranked(row) if has_beaten or cell.is_unbeaten or cell.is_unchanged):
+        for cell in (cell for cell in ranked(row) if has_beaten or _is_notable(grid, cell)):
             help, days, lost, money = (grid.measures[name].level(cell.figures[name].value) for name in (HELP, DAYS, LOST, MONEY))
-            first, *rest = wrap(_safe(cell.design), NAME)
-            whom = refusers(cell, grid.worlds[row.world])
-            whom = whom if columns(whom) <= REFUSERS else ", ".join(likely_refusers(cell))
-            figures = f"{help:>7}{days:>5}{lost:>7}{money:>6}  {_cut(_safe(whom), REFUSERS)}"
-            yield Line(f"{'+' if cell.is_unbeaten else ' '} {set_cell_size(first, NAME)}{figures}".rstrip(), cell.is_unchanged)
-            yield from (Line(f"  {line}") for line in rest)
+            whom = refusers(cell, grid.worlds[row.world].states)
+            whom = whom if columns(whom) <= REFUSERS else refusers(cell, {})
+            leads = f"{'+' if cell.is_unbeaten else ' '} {{}}{help:>7}{days:>5}{lost:>7}{money:>6}", f"  {{}}{'':25}"
+            parts = zip_longest(wrap(_safe(cell.design), NAME), wrap(_safe(whom.replace(" %", "%")), REFUSERS), fillvalue="")
+            for place, (name, refusing) in enumerate(parts):
+                yield Line(f"{leads[place > 0].format(set_cell_size(name, NAME))}  {refusing}".rstrip(), cell.is_unchanged)
+
+
+def _is_notable(grid: Grid, cell: Cell) -> bool:
+    return cell.is_unbeaten or cell.is_unchanged or f"“{cell.design}”" in grid.headline
 
 
 def _cut(text: str, room: int) -> str:

@@ -176,7 +176,11 @@ STATISTICS: tuple[Statistic, ...] = (
     _count("help_bought", "wars in which a state paid for a patron's own troops", counts.help_bought),
     _count("fights", "fights whose target appealed", CHAIN["fights"]),
     Statistic(
-        "days_to_deploy", "days", "mean", "days from a vote until half of its force is in a fight", CHAIN["days_to_deploy"]
+        "days_to_deploy",
+        "days",
+        "mean",
+        "days from a vote until half of a force with rapid reaction units is in a fight",
+        CHAIN["days_to_deploy"],
     ),
     _count("fights_lost", "fights lost after an appeal", CHAIN["fights_lost"]),
     Statistic("unit_cost", "million USD", "mean", "cost of keeping the assigned units", in_all("unit_cost")),

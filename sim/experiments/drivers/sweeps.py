@@ -148,7 +148,7 @@ def plan_sweep(request: SweepRequest, display: Display) -> PlannedSweep:
     units |= {one.name: SHARE if one.sort == SHARE else "" for one in STATISTICS}
     is_truth = {name: name.startswith((QUESTION, f"{ENDING}_", "member_")) for name in request.outcomes}
     options["units"] = {name: units.get(name, SHARE * is_truth[name]) for name in request.outcomes}
-    options["sizes"] = {name: float(starts[first].setting.parameters[name][VALUE]) for _, name in ASSUMED.values()}
+    options["sizes"] = {name: float(starts[first].setting.parameters[name][VALUE]) for _, name, _ in ASSUMED.values()}
     return PlannedSweep(plan, starts, options, sources)
 
 

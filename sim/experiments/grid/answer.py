@@ -8,7 +8,7 @@ import polars as pl
 from sim.experiments.batch.answers.words import counted
 from sim.experiments.batch.crisis_outcomes import PREFIX
 from sim.experiments.formatting.numbers import percentage
-from sim.experiments.grid.designs import is_of_treaty
+from sim.experiments.grid.designs import changes_in, is_of_treaty
 from sim.experiments.grid.estimates import CHAIN, LOST, MONEY, Sample, article_in, difference, measures_of
 from sim.experiments.grid.parts import SHARE, Assumption, Cell, Grid, Measure, Row, World
 from sim.experiments.grid.sizes import plain_name, resized_words
@@ -22,13 +22,13 @@ LEAST_SHIFT = 0.03
 """The smallest difference in a share of runs that is named as a reason."""
 LEAST_SAVING = 0.1
 """The share of the best design's cost that another must save to be named beside it."""
-LEAST_REFUSAL, SURE_REFUSAL = 0.1, 0.9
+LEAST_REFUSAL = 0.1
 ASSUMED = {
-    LOST: ("The worth of the force", "standby_share"),
-    "members_end": ("Membership", "treaty_obligations"),
-    "defence_adopted": ("The council's answer", "vote_abstain_band"),
+    LOST: ("The worth of the force", "standby_share", "the losses"),
+    "members_end": ("Membership", "treaty_obligations", "the number of members"),
+    "defence_adopted": ("The council's answer", "vote_abstain_band", "adoption"),
 }
-"""For each link of the chain, the assumed size that enters it most directly."""
+"""For each link of the chain, a subject, the assumed size that enters it most directly, and the link in words."""
 
 
 def build_grid(
@@ -86,18 +86,20 @@ def _assumption(rows: Sequence[Row], paths: set[str], ranks_designs: bool) -> As
     return None
 
 
-def notes_of(grid: Grid) -> Iterator[str]:
-    """Yield what limits the answer."""
+def notes_of(grid: Grid, is_brief: bool = False) -> Iterator[str]:
+    """Yield what limits the answer; if `is_brief`, without the figures of a size that hardly matters."""
     if len(grid.worlds) > 1 and len(grid.rows[0].cells) > 1:
         yield "The scenarios have different crises: compare within each."
     if one := grid.assumption:
-        row = grid.rows[one.row]
-        verb = "hardly depends" if one.resized and one.resized.is_steady else "rests"
-        yield f"{ASSUMED[one.measure][0]} {verb} on the assumed {plain_name(one.parameter)}."
-        if one.resized:
-            where = f"In {row.label}, " * (len(grid.rows) > 1)
-            what = f"“{row.cells[one.cell].design}” changes {'the losses' if one.measure == LOST else 'it'}"
-            yield f"{where}{what} by {resized_words(one.resized)}."
+        row, (subject, _, measure) = grid.rows[one.row], ASSUMED[one.measure]
+        verb = "may rest" if one.resized is None else "hardly depends" if one.resized.is_steady else "rests"
+        yield f"{subject} {verb} on the assumed {plain_name(one.parameter)}."
+        if one.resized and not (is_brief and one.resized.is_steady):
+            where = f" in {row.label}" * (len(grid.rows) > 1)
+            yield f"“{row.cells[one.cell].design}”{where} changes {measure} by {resized_words(one.resized)}."
+    has_refusers = grid.ranks_designs and any(likely_refusers(cell) for row in grid.rows for cell in row.cells)
+    if has_refusers and not (one and one.measure == "members_end"):
+        yield "Refusals rest on the assumed weight of obligations."
 
 
 def _effect(grid: Grid) -> str:
@@ -115,7 +117,7 @@ def _effect(grid: Grid) -> str:
     for name, (more, less, subject) in clauses.items():
         directions = [row.cells[1 - row.reference].figures[name].direction for row in rows if name in row.cells[0].figures]
         for words, count in ((more, directions.count(1)), (less, directions.count(-1))):
-            where = f" in {'all' if count == len(rows) else count}" if changes else f" in {count} of {len(rows)} {noun}"
+            where = f" in {count} of {len(rows)}" + f" {noun}" * (not changes)
             changes += [words + where * (len(rows) > 1)] * (count > 0)
         steady += [subject] * (bool(directions) and not any(directions))
     first, second = (rows[0].cells[place].design for place in (rows[0].reference, 1 - rows[0].reference))
@@ -158,9 +160,9 @@ def _best_design(grid: Grid) -> str:
         shared = [place for place in range(len(rows[0].cells)) if all(row.cells[place].is_best for row in rows)]
         if not shared:
             return f"The best design differs: {'; '.join(f'“{ranked(row)[0].design}” for {row.label}' for row in rows)}."
-        place = min(shared, key=lambda place: sum(row.cells[place].figures[MONEY].value or 0.0 for row in rows))
+        place = min(shared, key=lambda place: (len(changes_in(rows[0].cells[place].settings)), _cost(rows, place)))
         names = _listed([*dict.fromkeys(f"“{row.cells[place].design}”" for row in rows)], "or")
-        return f"One design protects about as well as any in all {len(rows)} cases: {names}."
+        return f"One design protects about as well as any in each of the {len(rows)} groups: {names}."
     (row,), world = rows, grid.worlds[rows[0].world]
     best, near, reference = ranked(row)[0], [cell for cell in ranked(row) if cell.is_best], row.cells[row.reference]
     whom = with_article(world.states[world.target]) if world.target in world.states else "the members"
@@ -170,9 +172,16 @@ def _best_design(grid: Grid) -> str:
     against = "as it is" if reference.is_unchanged else f"with “{reference.design}”"
     sentence = f"“{best.design}” protects {whom} best: {shares[0]} of fights are lost"
     sentence += "." if best is reference else f", against {shares[1]} {against}."
+    if simpler := [cell for cell in near if changes_in(cell.settings) < changes_in(best.settings)]:
+        simplest = min(simpler, key=lambda cell: len(changes_in(cell.settings)))
+        return f"{sentence} “{simplest.design}” changes less, and is not clearly worse."
     cheapest = min(near, key=lambda cell: cell.figures[MONEY].value or 0.0)
     is_cheaper = (cheapest.figures[MONEY].value or 0.0) < (1.0 - LEAST_SAVING) * (best.figures[MONEY].value or 0.0)
     return sentence + f" “{cheapest.design}” costs less, and is not clearly worse." * is_cheaper
+
+
+def _cost(rows: Sequence[Row], place: int) -> float:
+    return sum(row.cells[place].figures[MONEY].value or 0.0 for row in rows)
 
 
 def _why(world: World, row: Row, cells: Sequence[CellRuns]) -> str:
@@ -196,9 +205,12 @@ def _why(world: World, row: Row, cells: Sequence[CellRuns]) -> str:
             first, second = (frame[column].to_numpy() for frame in frames)
             change, low, high = difference(Sample(first, first * 0.0 + 1.0), Sample(second, first * 0.0 + 1.0), SHARE)
             if abs(change) >= LEAST_SHIFT and low * high > 0.0:
-                shifts[column] = abs(change), percentage(second.mean()), percentage(first.mean())
+                shifts[column] = abs(change), percentage(second.mean()), percentage(first.mean()), change
         for column in sorted(shifts, key=lambda column: (-shifts[column][0], column))[:1]:
-            sentences.append(sentence_case(f"{subjects[column]} in {shifts[column][1]} % of runs, not {shifts[column][2]} %."))
+            way = "up" if shifts[column][3] > 0.0 else "down"
+            sentences.append(
+                sentence_case(f"{subjects[column]} in {shifts[column][1]} % of runs, {way} from {shifts[column][2]} %.")
+            )
     return " ".join(sentences) or "No single crisis or seat differs clearly."
 
 
@@ -208,10 +220,9 @@ def likely_refusers(cell: Cell) -> dict[str, float]:
     return {state: chance for state, chance in chances if chance >= LEAST_REFUSAL}
 
 
-def refusers(cell: Cell, world: World) -> str:
-    """Name the `likely_refusers`, with the chances of the doubtful; "" for a design that changes nothing or was not judged."""
-    chances = likely_refusers(cell).items()
-    named = (world.states.get(state, state) + f" ({percentage(chance)} %)" * (chance < SURE_REFUSAL) for state, chance in chances)
+def refusers(cell: Cell, names: Mapping[str, str]) -> str:
+    """Name the `likely_refusers` with their chances; "" for a design that changes nothing or was not judged."""
+    named = (f"{names.get(state, state)} {100.0 * chance:.0f} %" for state, chance in likely_refusers(cell).items())
     return "" if cell.refusers is None or cell.is_unchanged else ", ".join(named) or "nobody"
 
 

@@ -23,6 +23,11 @@ def is_of_treaty(path: str) -> bool:
     return first in (*USUAL_DESIGNS, "units") or (first == "organisations" and rest[1:2] == ["charter"])
 
 
+def changes_in(settings: Mapping[str, str]) -> set[tuple[str, str]]:
+    """Return the paths that a design changes, with their values."""
+    return {(path, value) for path, value in settings.items() if value != AS_IT_IS}
+
+
 def design_name(settings: Mapping[str, str], world: World) -> str:
     """Return a name for some values by their paths, such as "Ballot, KSOR based in Tajikistan"."""
     words = [word for path, text in settings.items() if text != AS_IT_IS for word in _words(path, _value(text), world)]
@@ -30,6 +35,8 @@ def design_name(settings: Mapping[str, str], world: World) -> str:
 
 
 def _value(text: str) -> Any:
+    with suppress(ValueError):
+        return float(text)
     with suppress(yaml.YAMLError, ValueError):
         return yaml.safe_load(text)
     return text
@@ -56,5 +63,5 @@ def _words(path: str, value: Any, world: World) -> Iterator[str]:
         case "force.station", _:
             yield "based at home" if value == "home" else f"based in {world.states.get(str(value), value)}"
         case _:
-            shown = f"{value:,g}" if is_number else ", ".join(map(str, value)) if isinstance(value, list) else str(value)
+            shown = f"{value:,.10g}" if is_number else ", ".join(map(str, value)) if isinstance(value, list) else str(value)
             yield f"{humanise(' '.join(path.split('.')[-2:]))} {world.states.get(shown, shown)}"

@@ -45,17 +45,18 @@ def measures_of(worlds: Collection[World]) -> dict[str, Measure]:
     forces = {world.force for world in worlds}
     article = sentence_case(article_in(worlds))
     force = sentence_case(forces.pop() if len(forces) == 1 else "the rapid force")
+    threat = "Added threat: " if all(world.threat for world in worlds) else "Any appeal: "
     measures = (
         Measure("defence_invoked", f"{article} is invoked", "% of runs", SHARE),
         Measure("defence_adopted", "The council adopts it", "% of runs", SHARE),
         Measure("rapid_force_fought", f"{force} goes to a fight", "% of runs", SHARE),
-        Measure("days_to_deploy", "Half the force is there", "days after the vote", "days"),
-        Measure("fights_lost", "The fight is lost", "% of fights with an appeal", SHARE),
+        Measure("days_to_deploy", "Half of that force is there", "days after the vote", "days"),
+        Measure("fights_lost", "Fights are lost", "% of all with an appeal", SHARE),
         Measure("members_end", "Members at the end", "on average", "states"),
         Measure(MONEY, "Money spent on units and troops", "million USD", "million USD"),
-        Measure(HELP, "A council grants troops", "% of cases", SHARE),
-        Measure(DAYS, "Half of those troops are there", "days", "days"),
-        Measure(LOST, "The target loses land or its government", "% of cases", SHARE),
+        Measure(HELP, threat + "a council grants troops", "% of cases", SHARE),
+        Measure(DAYS, threat + "days until half of them are there", "days", "days"),
+        Measure(LOST, threat + "the target loses land or its government", "% of cases", SHARE),
     )
     return {one.name: one for one in measures}
 

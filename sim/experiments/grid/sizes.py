@@ -1,7 +1,7 @@
 """Measure what a difference rests on: simulate its two sides again with an assumed size at half and at twice its value."""
 
 import math
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 
 from sim.experiments.formatting.numbers import format_difference, humanise
@@ -68,16 +68,21 @@ def measure_sizes(
     changes = []
     for values in zip(*sizes, strict=True):
         is_known = values == tuple(own[1] for own in sizes)
-        first, second = known if is_known else sample([*map(_with_value, starts, (parameter,) * 2, values)])
+        first, second = (
+            known
+            if is_known
+            else sample([with_values(start, {parameter: value}) for start, value in zip(starts, values, strict=True)])
+        )
         value, low, high = (one if math.isfinite(one) else None for one in difference(first, second, unit))
         changes.append((value, low, high))
     return Resized(parameter, unit, len(known[0].cases), sizes[0], changes)
 
 
-def _with_value(start: Start, parameter: str, value: float) -> Start:
-    """Return a scenario in which a parameter has a value, and is not sampled."""
+def with_values(start: Start, values: Mapping[str, float]) -> Start:
+    """Return a scenario in which some parameters have other values, and are not sampled."""
     parameters = start.setting.parameters.copy()
-    parameters[parameter][[VALUE, BELOW, ABOVE]] = value, 0.0, 0.0
+    for name, value in values.items():
+        parameters[name][[VALUE, BELOW, ABOVE]] = value, 0.0, 0.0
     tables = zip(start.setting._fields, start.setting, strict=True)
     return replace(start, setting=Setting(*(parameters if name == "parameters" else table for name, table in tables)))
 
@@ -86,5 +91,5 @@ def resized_words(resized: Resized) -> str:
     """Return a difference at three sizes, for the end of a sentence."""
     (least, size, most), changes = resized.sizes, resized.changes
     half, same, twice = ("unknown" if one[0] is None else format_difference(resized.unit, one[0], *one[1:], 2) for one in changes)
-    lower, upper = "half" if 2.0 * least == size else f"{least:g}", "twice" if most == 2.0 * size else f"{most:g}"
-    return f"{half} at {lower}, {same} as assumed ({size:g}) and {twice} at {upper}, in {resized.pairs} pairs"
+    lower, upper = "half the size" if 2.0 * least == size else f"{least:g}", "twice" if most == 2.0 * size else f"{most:g}"
+    return f"{half} at {lower}, {same} as assumed ({size:g}) and {twice} at {upper}, in the first {resized.pairs} pairs of runs"

@@ -8,8 +8,8 @@ import polars as pl
 
 from sim.experiments.formatting.numbers import number, with_interval
 from sim.experiments.formatting.tables import Block, as_csv
-from sim.experiments.grid.designs import AS_IT_IS
-from sim.experiments.grid.estimates import LOST, MONEY, Sample, counts_of, difference, figure_of, samples_of
+from sim.experiments.grid.designs import AS_IT_IS, changes_in
+from sim.experiments.grid.estimates import DAYS, HELP, LOST, MONEY, Sample, counts_of, difference, figure_of, samples_of
 from sim.experiments.grid.parts import SHARE, Cell, Figure, Grid, Measure, Row, World
 
 REFUSES, FAILURE = "refuses_", "failure"
@@ -46,7 +46,10 @@ def row_of(world: World, sizes: str, given: Sequence[CellRuns], measures: Mappin
     for place, (one, (samples, refusers, failure)) in enumerate(zip(given, read, strict=True)):
         score = ranked.get(place)
         is_best = score is not None and best is not None and not difference(read[best][0][LOST], samples[LOST], SHARE)[1] > 0.0
-        is_unbeaten = score is not None and not any(_beats(other, score) for other in ranked.values())
+        is_unbeaten = score is not None and not any(
+            _beats(theirs, score, changes_in(given[other].settings) < changes_in(one.settings))
+            for other, theirs in ranked.items()
+        )
         cells.append(Cell(one.design, one.settings, figures[place], refusers, place in unchanged, is_best, is_unbeaten, failure))
     return Row(world.id, sizes, cells, reference)
 
@@ -68,11 +71,11 @@ def _scores(figures: Mapping[str, Figure]) -> tuple[float, float] | None:
     return None if lost is None or money is None else (lost, money)
 
 
-def _beats(first: tuple[float, float], second: tuple[float, float]) -> bool:
-    """Return whether a design is notably better on losses or on cost, and notably worse on neither."""
+def _beats(first: tuple[float, float], second: tuple[float, float], is_simpler: bool) -> bool:
+    """Return whether a design is simpler, or notably better on losses or on cost, and notably worse on neither."""
     margins = NOTABLE_LOSS, NOTABLE_COST * max(first[1], second[1])
     gains = [(other - own, margin) for own, other, margin in zip(first, second, margins, strict=True)]
-    return any(gain > margin for gain, margin in gains) and all(gain >= -margin for gain, margin in gains)
+    return (is_simpler or any(gain > margin for gain, margin in gains)) and all(gain >= -margin for gain, margin in gains)
 
 
 def tidy_table(grid: Grid) -> pl.DataFrame:
@@ -105,6 +108,7 @@ def interval_block(grid: Grid) -> Block:
         return "-" if figure is None else (with_interval if grid.measures[name].unit == SHARE else number)(vars(figure))
 
     names = [*dict.fromkeys(name for row in grid.rows for cell in row.cells for name in cell.figures)]
+    names = [name for name in names if grid.ranks_designs or name not in (HELP, DAYS, LOST)]
     head = ("scenario", "design", *(grid.measures[name].title for name in names))
     rows = [
         (row.label, cell.design, *(text(name, cell.figures.get(name)) for name in names))

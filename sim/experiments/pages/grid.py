@@ -12,11 +12,12 @@ from sim.experiments.pages.document import document, folded, font_style, paragra
 
 MOST_DRAWN = 48
 """The cells of the largest chain that is drawn. The tables have all."""
-CLEAR = "A shaded figure differs from the first of its group by more than chance, on the same seeds."
+CLEAR = "Shaded figures differ by more than chance."
+OTHER_MEASURES = "The force can also go to a fight under another article, as in a rising."
 DESIGNS = (
-    "No other design beats a blue one on losses or on cost without being worse on the other. Help is how often a council grants troops, and Days how "
-    "soon half of them are there. Would refuse names the members whose chance of refusing to ratify the change on the first "
-    "day is 10 % or more; without a number it is 90 % or more. The runs impose it on all of them."
+    "No design beats a blue one on losses, cost or simplicity without losing or costing more. Help is how often a council grants "
+    "troops, and Days how soon half of them are there; without an added threat, only a rapid force counts. Would refuse is each "
+    "member's chance of refusing to ratify the change on the first day, from 10 %. The runs impose it on all of them."
 )
 
 
@@ -28,7 +29,7 @@ def grid_page(grid: Grid, details: Sequence[str], style: str = "") -> str:
         parts += [paragraph("note", DESIGNS), *(_designs(grid, row) for row in grid.rows if ranked(row)), _notes(grid)]
         parts.append(folded("From the appeal to the outcome, in all crises", chain_section(grid, has_heading=False)))
     else:
-        parts += [chain_section(grid), _why(grid), _notes(grid)]
+        parts += [chain_section(grid), paragraph("note", OTHER_MEASURES), _why(grid), _notes(grid)]
     parts.append(folded("All figures with their intervals, as in grid.csv", table(interval_block(grid))))
     return document(grid.question, [*parts, *details], header, style + font_style())
 
@@ -99,7 +100,9 @@ def _designs(grid: Grid, row: Row) -> str:
         figures = "".join(f'<td class="n">{text(level.replace("- %", "-"))}</td>' for level in levels)
         unbeaten = '<span class="spoken">, not beaten</span>' * cell.is_unbeaten
         name = f'<th scope="row"><span class="{_tone(cell)}">{number}</span> {text(cell.design)}{unbeaten}</th>'
-        lines.append(f"<tr{' class="today"' * cell.is_unchanged}>{name}{figures}<td>{text(refusers(cell, world))}</td></tr>")
+        lines.append(
+            f"<tr{' class="today"' * cell.is_unchanged}>{name}{figures}<td>{text(refusers(cell, world.states))}</td></tr>"
+        )
     head = "".join(f'<th scope="col" class="n">{name}</th>' for name in ("Help", "Days", "Lost", "Million USD"))
     head = f'<thead><tr><th scope="col">Design</th>{head}<th scope="col">Would refuse</th></tr></thead>'
     title = ", ".join(filter(None, (world.title, row.sizes)))

@@ -88,7 +88,7 @@ def _comparison_page(
         return grid_page(grid, details, flags.style())
     batches = [folder_at(folder, comparison.get("folders", {}).get(name, name)) for name in reversed(names)]
     answers = comparison_answers(comparison, explanation, summaries, wording_for(language, batches))
-    parts = [chain_section(grid)] if grid else []
+    parts = [chain_section(grid, has_heading=False)] if grid else []
     parts += [banner(answer, "h2") * (len(answers) > 1) + pictures(answer, flags) for answer in answers]
     parts.append(next_steps([*_typical_runs(folder, explanation, cards)]))
     parts += [*comparison_sections(comparison, explanation, read_json(folder / STORIES_DATA) or {}, table), *details]

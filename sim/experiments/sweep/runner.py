@@ -42,6 +42,7 @@ from sim.experiments.batch.result_folders.kinds import SWEEP, SWEEP_FINDINGS
 from sim.experiments.batch.result_folders.request_differences import plain_differences
 from sim.experiments.batch.scenario_copy import write_copy
 from sim.experiments.grid.designs import is_of_treaty
+from sim.experiments.grid.sizes import with_values
 from sim.experiments.sweep.cells import Settings, Source, refusal_chances, settings_at
 from sim.experiments.sweep.factors import Factor
 from sim.experiments.sweep.worker import Chunk, PointSimulator, failed_chunk, simulate_remotely
@@ -156,7 +157,7 @@ class Sweep:
         self._plan = plan
         self._starts, self._sources = starts, sources or {}
         self._folder = folder
-        self._simulator = lru_cache(KEPT_CELLS)(self._new_simulator)
+        self._cell = lru_cache(KEPT_CELLS)(self._new_cell)
         self._building = threading.Lock()
         self.earlier: Path | None = None
         """Where `open` has put the results that the same sweep produced under other rules."""
@@ -262,7 +263,7 @@ class Sweep:
         chunk = Chunk(world, piece.first, tuple(factors[place].name for place in places), points[:, places], self._plan.seeds())
         try:
             with self._building:
-                simulator = self._simulator(world, settings_at(factors, points[0]))
+                simulator = self._simulator(chunk, settings_at(factors, points[0]))
         except ScenarioError as error:
             write_atomically(self._path(piece), failed_chunk(chunk, sentence_of(error.faults[0])))
             return
@@ -284,11 +285,18 @@ class Sweep:
         """Return the initial state of a cell. Raises ScenarioError if it cannot be built."""
         return self._sources[world].start_with(settings, self._starts[world]) if settings else self._starts[world]
 
-    def _new_simulator(self, world: str, settings: Settings) -> PointSimulator:
-        unchanged, start = self._starts[world], self.start_of(world, settings)
-        is_treaty = any(is_of_treaty(path) for path, _ in settings)
-        simulator = PointSimulator.of(start, self._plan.until, self._derived)
-        return simulator._replace(refusals=tuple(refusal_chances(unchanged, start).items())) if is_treaty else simulator
+    def _new_cell(self, world: str, settings: Settings) -> tuple[Start, PointSimulator]:
+        start = self.start_of(world, settings)
+        return start, PointSimulator.of(start, self._plan.until, self._derived)
+
+    def _simulator(self, chunk: Chunk, settings: Settings) -> PointSimulator:
+        """Return the simulator of a chunk. One of a treaty has a single point, at whose parameters the members judge it."""
+        start, simulator = self._cell(chunk.world, settings)
+        if not any(is_of_treaty(path) for path, _ in settings):
+            return simulator
+        values = dict(zip(chunk.parameters, chunk.values[0], strict=True))
+        chances = refusal_chances(with_values(self._starts[chunk.world], values), with_values(start, values))
+        return simulator._replace(refusals=tuple(chances.items()))
 
     def _points_table(self) -> pl.DataFrame:
         """Return the numbered points, with one column per factor."""

@@ -29,6 +29,6 @@ def measure_designs(scale: float) -> dict[str, Figure]:
     method = (
         f"{threats} generated invasions, border wars and risings in the three worlds and NATO, {runs} paired runs of 18 months "
         f"each. In {found.total()} of {threats * len(STEPS)} comparisons, the deeper design loses more often by over "
-        f"three standard errors{''.join(f'; {name}: {count}' for name, count in found.items())}."
+        f"three standard errors{''.join(f', {count} of them with the cause “{name}”' for name, count in found.items())}."
     )
     return {"designs": Figure(table(head, body), method)}

@@ -130,6 +130,7 @@ class Tables:
     def days_to_deploy(self):
         fights = {row["crisis"] for row in self.crises if row["outcome"]}
         forces = [row for row in self.forces if row["crisis"] in fights and row["half_strength"]]
+        forces = [row for row in forces if row["instrument"] == "rapid_reaction_force" or row["rapid_force_troops"]]
         return float(np.mean([(row["half_strength"] - row["decided"]).days for row in forces])) if forces else None
 
     def exits(self):

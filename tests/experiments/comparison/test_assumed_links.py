@@ -67,7 +67,7 @@ def test_no_sample_of_the_assumptions_breaks_a_run(sampled):
 
 def test_at_half_a_size_the_baseline_still_repeats_the_record():
     """Otherwise both scenarios would lose the wars that the link favours, and every difference in them would seem to need it."""
-    start = sizes._with_value(build(load("real-timeline")), "estrangement_force", 2.0)
+    start = sizes.with_values(build(load("real-timeline")), {"estrangement_force": 2.0})
     runs = [Run(start, seed) for seed in range(4)]
     for run in runs:
         run.finish()

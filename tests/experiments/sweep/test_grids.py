@@ -119,7 +119,7 @@ def test_the_headline_names_the_best_design_only_if_there_is_one():
 def test_the_headline_says_when_the_best_design_differs_among_threats():
     first, second = [("A", 0.5, 100), ("B", 0.1, 300)], [("A", 0.2, 100), ("B", 0.4, 300)]
     assert headline(first, second)[0] == "The best design differs: “B” for w0; “A” for w1."
-    assert headline(first, first)[0].endswith("in all 2 cases: “B”.")
+    assert headline(first, first)[0].endswith("in each of the 2 groups: “B”.")
 
 
 @extended
@@ -236,3 +236,14 @@ def test_the_best_design_is_measured_again_at_half_and_twice_its_assumed_size(wa
         direct.filter(design=best["design"], measure="lost")["change"][0], abs=0.03
     )
     assert assumption() == grid
+
+
+@extended
+def test_refusals_follow_a_varied_weight_of_obligations(war):
+    def refusals(**options):
+        runs = lab.sweep(war, runs=2, until="2023-04-01", **options).runs
+        return runs.unique("point", maintain_order=True)["refuses_KAZ"].to_list()
+
+    varied = refusals(vary=["voting=ballot", "treaty_obligations=1,12"])
+    direct = [refusals(vary=["voting=ballot"], change=[f"parameters.treaty_obligations={size}"])[0] for size in (1, 12)]
+    assert varied == pytest.approx(direct, abs=0.1) and varied[0] < varied[1]
