@@ -12,7 +12,7 @@ from sim.experiments.pages.document import document, folded, font_style, paragra
 
 MOST_DRAWN = 48
 """The cells of the largest chain that is drawn. The tables have all."""
-CLEAR = "Shaded figures differ by more than chance."
+CLEAR = "Shaded figures differ beyond chance."
 OTHER_MEASURES = "The force can also go to a fight under another article, as in a rising."
 DESIGNS = (
     "No design beats a blue one on losses, cost or simplicity without losing or costing more. Help is how often a council grants "

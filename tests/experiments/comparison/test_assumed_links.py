@@ -89,7 +89,7 @@ def test_a_deterred_attack_names_deterrence_and_its_effect_at_other_sizes(tmp_pa
     assert resized["sizes"] == [0.6, 1.2, 2.4] and max(same, twice) < half <= 0.0
     again = (*change, "parameters.deterrence_weight=0.6")
     direct = lab.compare("real-timeline", tmp_path / "majority.yaml", change=again, jobs=1, **options)
-    assert half == pytest.approx(direct.differences.row(0, named=True)["difference"], abs=0.03)
+    assert half == pytest.approx(direct.differences.row(0, named=True)["value"], abs=0.03)
     summary = (tmp_path / "comparison.md").read_text(encoding="utf-8")
     assert "--vary deterrence_weight --outcome armenia_sept_2022" in summary
 
