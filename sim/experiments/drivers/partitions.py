@@ -5,15 +5,12 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-import polars as pl
-
 from sim.experiments.batch.array_jobs import SHARE, find_partitions, merge_stored, missing, read_partition_request, same_request
 from sim.experiments.batch.earlier_results import is_other_program
 from sim.experiments.batch.errors import BatchError
 from sim.experiments.batch.folder import Folder
 from sim.experiments.batch.layout import LABELS, SCENARIO_COPY, SHARDS
 from sim.experiments.batch.metadata_reader import damaged, read_json
-from sim.experiments.batch.parquet import scan_table
 from sim.experiments.batch.request import installation
 from sim.experiments.batch.result_folders.claims import claim_folder
 from sim.experiments.batch.result_folders.kinds import BATCH, COMPARISON, SWEEP
@@ -146,16 +143,16 @@ def _merge_sweep(folder: Path, target: Path, display: Display) -> SweepFindings:
     return analyse_sweep(target)
 
 
-def _parts(shares: Sequence[Path], worlds: int, points: int) -> list[pl.LazyFrame]:
-    """Return the runs of every point once, in order. Raises BatchError, naming the partitions to repeat, if some are missing."""
+def _parts(shares: Sequence[Path], worlds: int, points: int) -> dict[Path, int]:
+    """Return the files in order, each with its first new point. Raises BatchError, naming what to repeat, if some are missing."""
     files = (path for share in shares for path in (share / sweep.PIECES).glob("*.parquet"))
     pieces = {sweep.Piece(*map(int, match.groups())): path for path in files if (match := sweep.PIECE_NAME.fullmatch(path.name))}
-    parts, lacking, reached = [], set(), [0] * worlds
+    parts, lacking, reached = {}, set(), [0] * worlds
     for piece, path in sorted(pieces.items()):
         if piece.world < worlds and piece.end > reached[piece.world]:
             lacking.update(range(reached[piece.world], piece.first))
             # Partitions of different sizes overlap.
-            parts.append(scan_table(path).filter(pl.col("point") >= reached[piece.world]))
+            parts[path] = reached[piece.world]
             reached[piece.world] = piece.end
     lacking.update(range(min(reached), points))
     if not lacking:

@@ -9,26 +9,29 @@ import pickle
 import re
 import shutil
 import threading
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass, field
 from functools import cached_property, lru_cache
 from io import BytesIO
+from itertools import batched
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import numpy as np
 import polars as pl
+from polars.io.plugins import register_io_source
 
 from sim import __version__
 from sim.experiments.batch.agent_records import Record, agent_options, as_field
+from sim.experiments.batch.assembly import CELLS
 from sim.experiments.batch.crisis_outcomes import CrisisOutcome, crisis_outcomes
 from sim.experiments.batch.earlier_results import is_other_program
 from sim.experiments.batch.errors import BatchError, Interrupted
 from sim.experiments.batch.files import open_sink, write_error_message
 from sim.experiments.batch.layout import EARLIER, GRID_TABLE, OWN_POINTS, SCENARIO_COPY, SWEEP_CARD, SWEEP_OPTIONS
 from sim.experiments.batch.metadata_reader import check_format
-from sim.experiments.batch.parquet import scan_table
+from sim.experiments.batch.parquet import read_table, scan_table
 from sim.experiments.batch.remote import Workers, call_remotely, identity
 from sim.experiments.batch.request import FORMAT, json_text
 from sim.experiments.batch.result_folders.claims import (
@@ -57,6 +60,8 @@ from sim.utils.user_code import AgentError
 
 PIECE = 64
 """Runs per chunk: a fraction of a second of work, so that an interruption loses little."""
+JOINED = 16
+"""The chunks that are read at a time for the table of runs."""
 KEPT_CELLS = 4
 """The initial states that are kept. Points are simulated in order, so that memory does not grow with a grid."""
 CARD, RUNS, POINTS, PIECES = SWEEP_CARD, "runs.parquet", "points.parquet", ".pieces"
@@ -141,10 +146,17 @@ def holds_other_sweep(folder: Path, plan: SweepPlan) -> bool:
     return before is not None and before != card and not _is_outdated(before, card)
 
 
-def join_runs(parts: Sequence[pl.LazyFrame], folder: Path) -> None:
-    """Write a sweep's table of runs from its parts, atomically. Raises OSError."""
+def join_runs(parts: Mapping[Path, int], folder: Path) -> None:
+    """Write a sweep's table of runs from some files, each from a point on, atomically. Raises OSError."""
+    empty = pl.DataFrame(schema={name: kind for part in parts for name, kind in scan_table(part).collect_schema().items()})
+
+    def frames(*_: Any) -> Iterator[pl.DataFrame]:
+        for some in batched(parts, JOINED, strict=False):  # Polars alone would open all at once
+            tables = (read_table(part).filter(pl.col("point") >= parts[part]) for part in some)
+            yield pl.concat([empty, *tables], how="diagonal", rechunk=True)
+
     with open_sink(folder / RUNS) as sink:
-        pl.concat(parts, how="diagonal").sink_parquet(sink)
+        register_io_source(frames, schema=empty.schema).sink_parquet(sink, row_group_size=max(1000, CELLS // empty.width))
 
 
 class Sweep:
@@ -195,7 +207,7 @@ class Sweep:
         pieces = sorted((self._folder / PIECES).glob("*.parquet"))
         try:
             if pieces and not (self._folder / RUNS).exists():
-                join_runs([scan_table(piece) for piece in pieces], self._folder)
+                join_runs(dict.fromkeys(pieces, 0), self._folder)
             for piece in pieces:
                 piece.unlink()
             names = (RUNS, POINTS, SWEPT, OPTIONS, GRID_TABLE, *derived_files(self._folder), SCENARIO_COPY, CARD)
@@ -250,7 +262,7 @@ class Sweep:
 
     def _assemble(self, pieces: Sequence[Piece]) -> None:
         """Merge the chunks into one table and delete them."""
-        join_runs([scan_table(self._path(piece)) for piece in pieces], self._folder)
+        join_runs({self._path(piece): piece.first for piece in pieces}, self._folder)
         shutil.rmtree(self._folder / PIECES)
 
     def _path(self, piece: Piece) -> Path:
