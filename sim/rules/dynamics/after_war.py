@@ -27,6 +27,8 @@ def thin_guards(world: WorldRows, state: int) -> None:
     left = left_after_a_month(GUARD_YEARS)
     for index in range(world.disputes.shape[0]):
         dispute = world.disputes[index]
+        if dispute.first < 0:
+            break
         if state in (dispute.first, dispute.second):
             is_open = world.now[0].day < dispute.until and world.states[dispute.first + dispute.second - state].present == 1
             if dispute.first == state:

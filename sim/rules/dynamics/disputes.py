@@ -207,6 +207,8 @@ def cool(world: WorldRows, setting: SettingRows) -> None:
     retention = world.retention[0]
     for dispute in range(world.disputes.shape[0]):
         record = world.disputes[dispute]
+        if record.first < 0:
+            break
         excess = record.tension - record.usual_tension
         if record.usual_tension > p.tension_floor:
             record.usual_tension = p.tension_floor + (record.usual_tension - p.tension_floor) * retention.tension

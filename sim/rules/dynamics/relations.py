@@ -56,6 +56,8 @@ def fear(world, setting):
     today = world.now[0].day
     for dispute in range(world.disputes.shape[0]):
         row = world.disputes[dispute]
+        if row.first < 0:
+            break
         if row.since <= today <= row.until:
             add_threat(world, row.first, row.second, p.fear_of_dispute * row.tension)
             add_threat(world, row.second, row.first, p.fear_of_dispute * row.tension)

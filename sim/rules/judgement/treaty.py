@@ -75,6 +75,8 @@ def foe_in(world: WorldRows, organisation: int, state: int, case: int) -> int:
     if case == law.BORDER:
         for index in range(world.disputes.shape[0]):
             dispute = world.disputes[index]
+            if dispute.first < 0:
+                break
             other = dispute.second if dispute.first == state else dispute.first if dispute.second == state else -1
             if other >= 0 and world.pairs[state, other].threat > most and not is_member(world, organisation, other):
                 if has_unagreed_border(world, state, other):

@@ -12,6 +12,8 @@ def dispute_between(world: WorldRows, first: int, second: int) -> int:
     today = world.now[0].day
     for dispute in range(world.disputes.shape[0]):
         record = world.disputes[dispute]
+        if record.first < 0:  # the free rows come last
+            break
         # The sum rarely matches, so the processor predicts this test better than one of either state.
         if record.first + record.second == first + second and (record.first == first or record.first == second):
             if record.since <= today < record.until:

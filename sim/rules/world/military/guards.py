@@ -36,6 +36,8 @@ def count_guards(world: WorldRows, state: int) -> None:
     record, troops = world.states[state], 0.0
     for index in range(world.disputes.shape[0]):
         dispute = world.disputes[index]
+        if dispute.first < 0:
+            break
         troops += guards_of(dispute, state) if state in (dispute.first, dispute.second) else 0.0
     guarding = min(MOST_GUARDING, ratio(troops, record.active_military))
     record.engaged = max(record.engaged, guarding)
