@@ -22,7 +22,7 @@ if sys.dont_write_bytecode:
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 
 # The first example of a property triggers compilation, so a deadline would measure the compiler.
-settings.register_profile("article4", deadline=None)
+settings.register_profile("article4", deadline=None, derandomize=True)
 settings.load_profile("article4")
 
 # With every test in memory, the default garbage collection threshold took a fifteenth of the time. Collect between tests

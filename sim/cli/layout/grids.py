@@ -104,10 +104,11 @@ def _design_lines(grid: Grid, has_beaten: bool) -> Iterator[Line]:
             help, days, lost, money = (grid.measures[name].level(cell.figures[name].value) for name in (HELP, DAYS, LOST, MONEY))
             whom = refusers(cell, grid.worlds[row.world].states)
             whom = whom if columns(whom) <= REFUSERS else refusers(cell, {})
-            leads = f"{'+' if cell.is_unbeaten else ' '} {{}}{help:>7}{days:>5}{lost:>7}{money:>6}", f"  {{}}{'':25}"
+            mark, figures = "+" if cell.is_unbeaten else " ", f"{help:>7}{days:>5}{lost:>7}{money:>6}"
             parts = zip_longest(wrap(_safe(cell.design), NAME), wrap(_safe(whom.replace(" %", "%")), REFUSERS), fillvalue="")
-            for place, (name, refusing) in enumerate(parts):
-                yield Line(f"{leads[place > 0].format(set_cell_size(name, NAME))}  {refusing}".rstrip(), cell.is_unchanged)
+            for name, refusing in parts:
+                yield Line(f"{mark} {set_cell_size(name, NAME)}{figures}  {refusing}".rstrip(), cell.is_unchanged)
+                mark, figures = " ", " " * len(figures)
 
 
 def _is_notable(grid: Grid, cell: Cell) -> bool:

@@ -42,7 +42,7 @@ def fear_each_other(world, setting, first, second, own):
     near, far = (1.0, 1.0) if road.neighbours == 1 else (p.fear_distance, p.fear_distance + road.distance)
     # One division and no branch, as this is among the commonest steps of a run.
     per_soldier = ratio(max(0.0, p.hostile_below - there.affinity) * near, (1.0 + p.hostile_below) * far * (own + other))
-    there.threat, back.threat = per_soldier * other, per_soldier * own
+    there.threat, back.threat = min(1.0, per_soldier * other), min(1.0, per_soldier * own)  # rounding can pass 1
 
 
 @rule

@@ -92,7 +92,7 @@ def _rule(written: Any) -> Any:
     if over.isdigit() and under.isdigit() and 0 < int(over) <= int(under) <= 100:
         return written
     raise ValueError(
-        f"a rule is {', '.join(NAMED_RULES)}, a share such as 2/3, or `majority and 2/3 of population`, not {written}"
+        f"a rule is {', '.join(NAMED_RULES)}, `majority and 2/3 of population`, or a share such as 2/3, not {written}"
     )
 
 

@@ -2,7 +2,7 @@
 
 import numpy as np
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import HealthCheck, example, given, settings
 from hypothesis import strategies as st
 from rules.dynamics.dynamics_world import FOE, MONDAY, VICTIM, small_world
 from rules.dynamics.scenes import with_crisis, with_force
@@ -73,6 +73,7 @@ def live_a_while(small, months=6):
     task=st.integers(1, 5),
     intensity=st.floats(0, 1),
 )
+@example(seed=19922, kind=kinds.AGGRESSION, granted=0, task=1, intensity=0.0)  # the fear of an unarmed state is exactly 1
 def test_quantities_stay_in_their_ranges(seed, kind, granted, task, intensity):
     small = small_world(seed)
     shake(small.world, seed)
