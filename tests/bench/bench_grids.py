@@ -71,5 +71,6 @@ if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as folder:
         file = Path(folder) / "war.yaml"
         file.write_text(WAR, "utf-8")
-        for name in sys.argv[1:] or ("designs", "worlds", "memory"):
-            {"designs": designs, "worlds": worlds, "memory": memory}[name](file)
+        for measure in (memory, designs, worlds):  # memory is first, as a child's peak starts at the size of its parent
+            if not sys.argv[1:] or measure.__name__ in sys.argv[1:]:
+                measure(file)
