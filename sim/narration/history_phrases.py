@@ -49,9 +49,11 @@ SETTLEMENTS = translatable({
 ALARMS = translatable({
     history.OF_WAR: "its attack on {victim}", history.OF_ANNEXATION: "its absorption of {victim}",
     history.OF_CONQUEST: "the government that it has imposed on {victim}", history.OF_TURN: "its turn to {victim}",
-    history.OF_EXIT: "its break with the alliance",
+    history.OF_EXIT: "its break with the alliance", history.OF_BASE: "the closing of a base",
+    history.OF_RIVAL_ALLIANCE: "its alliance with {victim}", history.OF_RIVAL_BASE: "the base that it gives {victim}",
+    history.OF_ARMY: "its troops near the border", history.OF_CHARACTER: "its hard new line",
 }, context="chronicle")  # fmt: skip
-"""The deeds that other states answer."""
+"""The changes that other states answer."""
 ALIENATED = translatable({
     history.OWN_TURN: "{who} has turned away from {whom}", history.LEADERS_DECLINE: "{whom} has grown weak",
 }, context="chronicle")  # fmt: skip

@@ -232,7 +232,7 @@ class MatterGrouper:
             return
         elif kind in (kinds.E_EXERCISE_BOYCOTTED, kinds.E_EXERCISE):
             self.take_exercise(row)
-        elif kind == kinds.E_ALARMED:
+        elif kind in (kinds.E_ALARMED, kinds.E_COURTED):
             same = [one for one in self.today(row, kind) if all(one.rows[0][key] == row[key] for key in ALARM)]
             same[0].rows.append(row) if same else self.add(row)
         elif kind in TOGETHER and row.who >= 0 and (same := self.today(row, kind)):

@@ -39,6 +39,7 @@ ANSWERS = {kinds.E_CEASEFIRE_OFFERED: (kinds.E_FIGHTS_ON,), kinds.E_CEASEFIRE: E
 GRAVE = (
     kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_UPHELD, kinds.E_TROOPS_SENT, kinds.E_TROOPS_STAY, kinds.E_OWN_HELP_REFUSED,
     *CAPTURES, *OF_A_PRICE, *OF_A_ROUND, kinds.E_YIELDED, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
+    kinds.E_LEFT_FORCE, kinds.E_SEPARATE_PEACE,
 )  # fmt: skip
 """Kinds that, like an escalation, make a crisis more than routine, however few die."""
 BEGAN = Message("{text}; the fighting began in {year}")

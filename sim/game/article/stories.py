@@ -19,6 +19,7 @@ ROUTINE = frozenset({
     kinds.E_INVITATION_ACCEPTED, kinds.E_UNIT_FORMED, kinds.E_UNIT_MOVED, kinds.E_UNIT_DISBANDED,
     kinds.E_INADMISSIBLE, kinds.E_WITHDRAWN, kinds.E_VOTE_REGAINED, kinds.E_TROOPS_ARRIVED, kinds.E_OWN_HELP_REFUSED,
     kinds.E_RAPID_FORCE_FIRST, kinds.E_TROOPS_STAY, kinds.E_PRICE_REFUSED, kinds.E_REFUSED_AGAIN, kinds.E_GAVE_UP,
+    kinds.E_LEFT_FORCE, kinds.E_SEPARATE_PEACE,
     kinds.E_YIELDED,
 })  # fmt: skip
 """Kinds that get no sentence of their own. The lead counts the exercises."""

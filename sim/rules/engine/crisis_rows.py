@@ -175,7 +175,7 @@ def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest
         row.renewals += 1
     elif event.kind == kinds.E_MANDATE_NOT_RENEWED:
         row.lapsed = 1
-    elif event.kind == kinds.E_GAVE_UP:
+    elif event.kind in (kinds.E_GAVE_UP, kinds.E_LEFT_FORCE, kinds.E_SEPARATE_PEACE):
         row.departures += 1
     elif event.kind == kinds.E_ESCALATED:
         row.reaction = kinds.DO_ESCALATE
@@ -194,6 +194,8 @@ def is_about_crisis(event: ChronicleRow) -> bool:
     if kind == kinds.E_HELP_BOUGHT or kind == kinds.E_CAVEAT_BOUGHT:
         return True
     if kind == kinds.E_MANDATE_RENEWED or kind == kinds.E_MANDATE_NOT_RENEWED or kind == kinds.E_GAVE_UP:
+        return True
+    if kind == kinds.E_LEFT_FORCE or kind == kinds.E_SEPARATE_PEACE:
         return True
     if kind == kinds.E_ESCALATED:
         return event.organisation >= 0

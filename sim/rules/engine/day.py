@@ -149,7 +149,7 @@ def simulate_day(world, setting):
         refer_government_crises(world)  # states react on the next day
     if is_busy or is_month:
         review_promises(world, setting)
-    if is_living and now.history_heard < now.chronicle_written:
+    if is_living and (now.history_heard < now.chronicle_written or now.is_watching == 1):
         consequences.note_events(world, setting)
     if is_busy or is_troubled:
         aftermath.settle(world, setting)

@@ -5,6 +5,7 @@ The magnitudes are assumptions (the `mark_...` parameters).
 
 from sim.rules.compiler import rule
 from sim.rules.fights.armistice import stand_armies_down
+from sim.rules.fights.axes import fallen_places
 from sim.rules.fights.fallen_governments import chance_of_ousting, change_government, oust
 from sim.rules.fights.prospects import LONG_HELD
 from sim.rules.fights.setup import ground_of
@@ -17,7 +18,7 @@ from sim.rules.world.crises.expeditions import charge_staged_troops
 from sim.rules.world.crises.occupation import country_of, holder_of, review_occupation
 from sim.rules.world.disputes import leave_dispute
 from sim.rules.world.memberships import move_credibility, raise_grievance, register_for_decay
-from sim.rules.world.row_types import WorldRows
+from sim.rules.world.row_types import CrisisRow, WorldRows
 
 FLED_CONTESTED, FLED_LOST = 1.0 / 3.0, 2.0 / 3.0
 """Share of a location's exposed population that flees if it is contested or lost."""
@@ -102,6 +103,17 @@ def take_land(world, setting, theatre, ground):
 
 
 @rule
+def take_claim(world: WorldRows, crisis: CrisisRow, winner: int) -> None:
+    """Give the winner of a generated war the piece of the map that it claims. A written war names its own places."""
+    dispute = world.disputes[max(0, crisis.dispute)]
+    if crisis.dispute >= 0 and crisis.event < 0 and crisis.kind == kinds.AGGRESSION and dispute.first == winner:
+        for piece in range(world.pieces.shape[0]):
+            if dispute.piece != 0 and world.pieces[piece].number == dispute.piece:
+                hold_piece(world, piece, winner, True)
+                clear_bases(world, piece, winner)
+
+
+@rule
 def blame(world, setting, theatre, crisis):
     """Adjust the alliance's credibility by its force's success, or add grievance if territory was lost and no troops came."""
     p, contest = setting.parameters[0], world.theatres[theatre]
@@ -161,6 +173,9 @@ def apply_theatre_consequences(world, setting, theatre, crisis):
         liberate(world, theatre, country)
     elif outcome == words.TERRITORY_LOST or (outcome == words.FROZEN_LINE and contest.taken > 0.0):
         leave_dispute(world, setting, target, winner)
+    has_towns = outcome == words.FROZEN_LINE and fallen_places(world, theatre) != 0
+    if outcome == words.TERRITORY_LOST or outcome == words.GOVERNMENT_FALLEN or has_towns:
+        take_claim(world, crisis, winner)
     if outcome != words.GOVERNMENT_FALLEN:
         take_land(world, setting, theatre, ground_of(setting, crisis))
     state.stability = share(state.stability + contest.level * change)

@@ -10,12 +10,13 @@ from sim.rules.fights.front.chronicle import log_advance, log_capture, log_decis
 from sim.rules.fights.front.patron import troops_to_raise
 from sim.rules.fights.front.peace import imposed_end
 from sim.rules.fights.front.weariness import review_allies
+from sim.rules.fights.governments import has_new_character
 from sim.rules.fights.main_fight import count_main_fight, end_main_fight, note_main_fight
 from sim.rules.fights.outcome import count_places
 from sim.rules.fights.positional_war import note_fallen_places
 from sim.rules.fights.recorded_end import review_recorded_end
 from sim.rules.fights.second_front import break_off_other_wars
-from sim.rules.fights.setbacks import lose_security, record_setbacks, stake_lost
+from sim.rules.fights.setbacks import count_invaders, lose_security, record_setbacks, stake_lost
 from sim.rules.fights.setup import has_places, open_theatre
 from sim.rules.fights.step import simulate_step
 from sim.rules.fights.turn import days_ahead, next_fighting
@@ -87,6 +88,9 @@ def take_turn(world, setting, theatre, crisis):
     contest.until = record.until
     hold_back(world, setting, theatre, days_ahead(contest))
     brief(world, setting, theatre, crisis)
+    count_invaders(world, theatre, record)
+    if has_rounds(contest) and has_new_character(world, theatre):
+        contest.round_on = world.now[0].day
     if has_rounds(contest) and contest.need > 0.0:
         review_allies(world, setting, theatre, crisis)
         if contest.patron_lift > 0.0:

@@ -2,6 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.fights.coups import received
+from sim.rules.fights.governments import taste_for_war
 from sim.rules.fights.losses import aid_of, is_pogrom, lethality
 from sim.rules.fights.positional_war import is_positional
 from sim.rules.fights.prospects import (
@@ -210,6 +211,9 @@ def readiness_to_talk(world, setting, theatre):
     p, contest, challenger = setting.parameters[0], world.theatres[theatre], world.theatre_sides[theatre, 1]
     is_heard = contest.offer > 0 and not (contest.offer == 1 << words.HOLDER and is_advancing(world, theatre))
     eager = (1.0 + contest.mediation) * (p.talks_offered if is_heard else 1.0)
+    eager /= taste_for_war(world, setting, challenger.state) * taste_for_war(
+        world, setting, world.theatre_sides[theatre, 0].state
+    )
     if contest.aim == words.PROTEST and challenger.actor >= 0:
         return eager * p.talks_of_mutineers
     if contest.kind == kinds.INSURGENCY and not has_homeland(world, challenger):

@@ -1,4 +1,4 @@
-"""A recorded end holds only near the recorded balance of forces. Far from it, the fight is simulated.
+"""A recorded end holds only under the recorded governments, and near the recorded balance of forces. Otherwise it is simulated.
 
 The reference has each side's strength at the onset, and how far foreign troops tilted the odds in unchanged runs. A change that
 favours the recorded winner releases nothing, since more troops must never do worse. Fixed facts keep their ends.
@@ -6,6 +6,7 @@ favours the recorded winner releases nothing, since more troops must never do wo
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.battle import troops_by
+from sim.rules.fights.governments import disowner_of_end
 from sim.rules.fights.positional_war import balance_armies
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab import theatre as words
@@ -145,6 +146,11 @@ def review_recorded_end(world: WorldRows, setting: SettingRows, theatre: int, cr
     """
     contest, today = world.theatres[theatre], world.now[0].day
     if contest.margin == 0.0 or not depends_on_help(world, setting, crisis):  # a fight from an earlier release has no margin
+        return
+    state = disowner_of_end(world, theatre)
+    if state >= 0 and setting.history[0].mode == history.LIVING and is_conditioned(world, setting, crisis):
+        log_event(world, kinds.E_END_OPENED_BY_GOVERNMENT, who=crisis.target, whom=state, subject=crisis.serial)
+        open_end(world, crisis)
         return
     recorded, event = setting.recorded[crisis.event], world.events[crisis.event]
     is_measured = recorded.has_balance == 1 or setting.history[0].mode == history.REPLAYED

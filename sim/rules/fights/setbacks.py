@@ -5,12 +5,13 @@ from sim.rules.fights.axes import TOWN_KM, depth_held, worth_occupied
 from sim.rules.fights.consequences import final_status
 from sim.rules.fights.losses import KILLED
 from sim.rules.fights.prospects import share_taken
+from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.world.calendars import has_calendar
 from sim.rules.world.facts import named_place
 from sim.rules.world.gauges import has_gauges
-from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
 @rule
@@ -32,6 +33,15 @@ def record_setbacks(world: WorldRows, theatre: int) -> None:
         world.setbacks[holder].lost_land = 1
     if contest.outcome == words.GOVERNMENT_FALLEN:
         world.setbacks[holder].overthrown = 1
+
+
+@rule
+def count_invaders(world: WorldRows, theatre: int, crisis: CrisisRow) -> None:
+    """Keep the size of the largest army with which one state has made war on another."""
+    invader = world.theatre_sides[theatre, words.CHALLENGER]
+    if crisis.kind == kinds.AGGRESSION and invader.state >= 0:
+        pair = world.pairs[invader.state, crisis.target]
+        pair.invaders = max(pair.invaders, invader.start, invader.men)
 
 
 @rule

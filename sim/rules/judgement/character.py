@@ -3,6 +3,7 @@
 from sim.rules.compiler import always_inlined, rarely_called, rule
 from sim.rules.judgement.terms import is_troops
 from sim.rules.vocab import history, kinds
+from sim.rules.world.alignment import sides_with_rival
 from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import ProposalRow, SettingRows, WorldRows
 
@@ -35,17 +36,26 @@ def new_since(world: WorldRows, state: int) -> int:
 @always_inlined
 @rule
 def is_under_review(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
-    """Return whether a new government's character inclines it to freeze, resume or seek a membership, and it has yet to move."""
+    """Return whether a new government is inclined to freeze, resume or seek a membership, and has yet to move.
+
+    Its character inclines it, and so does its standing on the side of the leading power's rival.
+    """
     has_character = world.governments[state].character != history.NO_CHARACTER
-    return has_character and is_inclined(world, setting, organisation, state, move)
+    return (has_character or move == kinds.FREEZE) and is_inclined(world, setting, organisation, state, move)
 
 
 @rarely_called
 @rule
 def is_inclined(world: WorldRows, setting: SettingRows, organisation: int, state: int, move: int) -> bool:
-    """Return `is_under_review` for a government that has a character. Few have one, so this stays out of the monthly loop."""
+    """Return `is_under_review` where it may hold. That is rare, so this stays out of the monthly loop."""
     seat, since = world.seats[organisation, state], new_since(world, state)
     loyalty = loyalty_to(world, organisation, state)
+    if (
+        loyalty == 0.0
+        and since > seat.joined
+        and sides_with_rival(world, setting, state, world.organisations[organisation].leading)
+    ):
+        loyalty = -1.0
     if loyalty == 0.0 or seat.moved_on > since or world.now[0].day - since >= setting.parameters[0].occasion_days:
         return False
     if loyalty < 0.0:

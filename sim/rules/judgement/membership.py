@@ -13,6 +13,7 @@ from sim.rules.world.pools import open_decision
 from sim.rules.world.queries import is_member, is_open_for_signature
 from sim.rules.world.rng import L_MEMBERSHIP, L_RENEWAL, derive_key, partial_key, random_uniform, uniform_for_key
 from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.succession import serves_outsider
 
 MONTH = 1.0 / 12.0
 WEAKEST_TIE, STRONGEST_TIE = -2.0, 12.0
@@ -90,7 +91,7 @@ def may_apply(world, setting, organisation, state):
         return False
     is_friendly = world.pairs[state, leading].affinity >= setting.parameters[0].applicant_affinity
     is_friendly = is_friendly or is_under_review(world, setting, organisation, state, kinds.APPLY)
-    return is_friendly and is_open_for_signature(world, organisation)
+    return is_friendly and is_open_for_signature(world, organisation) and not serves_outsider(world, organisation, state)
 
 
 @rule

@@ -17,13 +17,17 @@ from sim.rules.world.military.at_hand import guests_at_hand, might_of_allies, ow
 from sim.rules.world.military.belligerents import free_for_war
 from sim.rules.world.military.means import economy_left
 from sim.rules.world.queries import appeal_organisation, strength
-from sim.rules.world.row_types import ParameterRow, SettingRows, SituationRow, WorldRows
+from sim.rules.world.row_types import DisputeRow, ParameterRow, SettingRows, SituationRow, WorldRows
 from sim.rules.world.succession import has_installed
 
 LONGEST_PEACE = 50.0
 """Years. The data stop counting there."""
 CAUTION = 1.5
 """What a fresh and heavy defeat takes from the log-odds that the loser's next use of force is a war. An assumption."""
+DETERRENT = 3.0
+"""What a target's being a great power, and so nuclear, takes from the log-odds that force becomes war. An assumption."""
+FRIENDSHIP = 3.0
+"""What a unit of affinity takes from the log-odds that a state uses force against one with which it has no dispute. Likewise."""
 COLLAPSED = 0.5
 """The share of its usual stability below which a state keeps part of its army at home. An assumption."""
 
@@ -66,6 +70,14 @@ def hardness_towards(world: WorldRows, attacker: int, target: int) -> float:
 
 
 @rule
+def weight_of_claim(dispute: DisputeRow) -> float:
+    """Return how far a dispute counts as a territorial rivalry, for which the weights were fitted. A line on a map is none."""
+    if dispute.claim == history.UNSTATED:
+        return share(dispute.severity * dispute.severity)
+    return 1.0 if dispute.claim == history.TO_LAND else 0.0
+
+
+@rule
 def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, dispute: int) -> None:
     """Write what an attack depends on into `world.situation`, except the target's allies (`assess_allies`)."""
     situation, today = world.situation[0], world.now[0].day
@@ -92,10 +104,13 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
     has_fallen = float(today - world.governments[target].last_fall) < 2.0 * DAYS_IN_YEAR
     situation.turmoil = 1.0 if has_fallen or has_conflict(world, target) else 0.0
     situation.estrangement, situation.allies_share, situation.belief = 0.0, 0.0, 0.0
-    if setting.history[0].is_outdated == 0:
+    situation.deterrent, situation.friendship = 0.0, 0.0
+    if setting.history[0].version >= history.WITH_PATRONS:
         situation.estrangement = estrangement(world, setting, attacker, target)
-        if dispute >= 0:  # the weights are those of territorial rivalries, which a quarrel over a line on a map is not
-            situation.disputed = share(world.disputes[dispute].severity * world.disputes[dispute].severity)
+        situation.disputed = weight_of_claim(world.disputes[dispute]) if dispute >= 0 else 0.0
+    if setting.history[0].version >= history.WITH_FRIENDS:
+        situation.deterrent = float(world.states[target].great_power)
+        situation.friendship = max(0.0, world.pairs[attacker, target].affinity) if dispute < 0 else 0.0
 
 
 @rule
@@ -157,11 +172,12 @@ def fitted_weight(question: int, motive: int) -> float:
 @rule
 def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> tuple[float, ...]:
     """Return what each motive, from `HABIT` on, adds to the log-odds of `FORCE`, or of `CLASH` or `WAR` given it."""
-    p, is_current = setting.parameters[0], setting.history[0].is_outdated == 0
+    p, is_current = setting.parameters[0], setting.history[0].version >= history.WITH_PATRONS
     reach = fitted_weight(question, history.REACH) * situation.land_border
     stakes = fitted_weight(question, history.STAKES) * situation.disputed
     prospects = fitted_weight(question, history.PROSPECTS) * situation.power_share
     feud, peace = fitted_weight(question, history.FEUD), fitted_weight(question, history.PEACE)
+    restraint = fitted_weight(question, history.RESTRAINT) * situation.democracy
     deterrence, estranged, hard = 0.0, 0.0, 0.0
     if question == history.FORCE:
         reach += coefficients.SEA_REACH * situation.sea_border
@@ -169,10 +185,11 @@ def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> 
         if is_current:
             weakness = share(1.0 - situation.power_share / coefficients.HOPELESS_SHARE)
             prospects += coefficients.HOPELESS * situation.land_border * weakness
+        restraint -= FRIENDSHIP * situation.friendship
         estranged, hard = p.estrangement_force, p.character_force
     elif question == history.WAR:
         stakes += p.war_dispute * situation.gravity
-        prospects -= CAUTION * situation.defeat
+        prospects -= CAUTION * situation.defeat + DETERRENT * situation.deterrent
         deterrence, estranged = deterrence_term(p, situation.allies_share, situation.belief), p.estrangement_war
     return (
         fitted_weight(question, history.HABIT),
@@ -183,7 +200,7 @@ def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> 
         prospects,
         feud * counted_feud(p, situation.heat) if feud != 0.0 else 0.0,
         peace * log(1.0 + situation.peace_years) if peace != 0.0 else 0.0,
-        fitted_weight(question, history.RESTRAINT) * situation.democracy,
+        restraint,
         fitted_weight(question, history.SPILLOVER) * situation.own_conflict,
         fitted_weight(question, history.OPENING) * situation.turmoil,
         deterrence,

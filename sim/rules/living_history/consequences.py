@@ -2,7 +2,9 @@
 
 from sim.rules.compiler import rule
 from sim.rules.dynamics.escalation import is_attack
-from sim.rules.living_history.neighbours import alarm_neighbours, notice_turns, resent_exit, shift_without_turning
+from sim.rules.living_history.answers import answer_changes
+from sim.rules.living_history.course import shift_without_turning
+from sim.rules.living_history.holdings import note_deed, watch_seat
 from sim.rules.living_history.new_governments import note_leader, note_scripted_change
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
@@ -56,7 +58,7 @@ def note_attack(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
     if row.detail == kinds.AGGRESSION and (is_new or world.events[world.crises[crisis].event].moved_by != 0):
         estrange_by_war(world, setting, attacker, target, intensity=row.value, is_new=is_new)
     if row.detail == kinds.AGGRESSION and is_new and is_unscripted(setting, world.crises[crisis].event):
-        alarm_neighbours(world, setting, attacker, target, history.OF_WAR)
+        note_deed(world, setting, attacker, history.OF_WAR, target)
     if not is_new or row.value < DEADLY:
         return
     becomes_rival = (
@@ -129,9 +131,18 @@ def log_alienation(world: WorldRows, setting: SettingRows, state: int, organisat
 
 
 @rule
+def note_move(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> None:
+    """Let others answer a change of membership by a government with a character. Without one, it stands for the record's own."""
+    if row.kind == kinds.E_NOTICE or row.kind == kinds.E_NOT_RENEWED or row.kind == kinds.E_SUSPENDED:
+        log_alienation(world, setting, row.who, row.organisation)
+    if world.governments[row.who].character != history.NO_CHARACTER:
+        watch_seat(world, setting, row.who, row.organisation, before=row.subject)
+
+
+@rule
 def note_events(world: WorldRows, setting: SettingRows) -> None:
     """Apply the consequences of the chronicle's new rows."""
-    now, has_added = world.now[0], False
+    now = world.now[0]
     while now.history_heard < now.chronicle_written:
         row = world.chronicle[now.history_heard % world.chronicle.shape[0]]
         now.history_heard += 1
@@ -147,15 +158,10 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
         elif row.kind == kinds.E_LEADER:
             note_leader(world, setting, row)
             if row.whom >= 0 and has_installed(world, row.whom, row.who):
-                alarm_neighbours(world, setting, row.whom, row.who, history.OF_CONQUEST)
+                note_deed(world, setting, row.whom, history.OF_CONQUEST, row.who)
         elif row.kind == kinds.E_LEADER_LEFT and row.subject >= 0:
             note_scripted_change(world, setting, row.who, row.subject)
-        elif row.kind == kinds.E_NOTICE or row.kind == kinds.E_NOT_RENEWED or row.kind == kinds.E_SUSPENDED:
-            log_alienation(world, setting, row.who, row.organisation)
-            resent_exit(world, setting, row.who, row.organisation)
-        elif row.kind == kinds.E_LEFT or row.kind == kinds.E_FROZE:
-            resent_exit(world, setting, row.who, row.organisation)
-        elif (row.kind == kinds.E_HAPPENED or row.kind == kinds.E_CHOSEN) and row.subject >= 0:
-            has_added = has_added or setting.recorded[row.subject].is_added == 1
-    if has_added and setting.history[0].mode == history.LIVING:
-        notice_turns(world, setting)
+        elif row.kind in (kinds.E_NOTICE, kinds.E_NOT_RENEWED, kinds.E_SUSPENDED, kinds.E_LEFT, kinds.E_FROZE, kinds.E_JOINED):
+            note_move(world, setting, row)
+    if now.is_watching == 1:
+        answer_changes(world, setting)

@@ -9,9 +9,9 @@ from sim.rules.living_history.governments import establishment
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import clamp
 from sim.rules.vocab.calendar import NEVER
-from sim.rules.world.alignment import is_patron
+from sim.rules.world.alignment import is_patron, lean
 from sim.rules.world.chronicle import log_event
-from sim.rules.world.lasting import AFFINITY, hold_at, hold_series
+from sim.rules.world.lasting import AFFINITY, hold_at, hold_series, shift_affinity_for_good
 from sim.rules.world.rng import L_RECORD, derive_key, random_uniform
 from sim.rules.world.row_types import GovernmentRow, PairStretchRow, SettingRows, WorldRows
 from sim.rules.world.tables.setting import T_DEMOCRACY
@@ -66,6 +66,18 @@ def note_recorded_shift(world: WorldRows, setting: SettingRows, state: int, othe
     """Note a lasting shift of a state's affinity with another that is no change of course: the record's own, or a war's."""
     if is_patron(setting, other) and affinity_series(setting, state, other) >= 0:
         world.governments[state].recorded_turn += amount if other == setting.history[0].second_patron else -amount
+
+
+@rule
+def shift_without_turning(world: WorldRows, setting: SettingRows, state: int, other: int, amount: float) -> None:
+    """Shift two states' affinity for good. That is no defection, or each war would be the cause of the next."""
+    before, before_other = lean(world, setting, state), lean(world, setting, other)
+    shift_affinity_for_good(world, setting, other, state, amount)
+    note_recorded_shift(world, setting, state, other, amount)
+    note_recorded_shift(world, setting, other, state, amount)
+    for one, moved in ((state, lean(world, setting, state) - before), (other, lean(world, setting, other) - before_other)):
+        world.governments[one].usual_lean += moved
+        world.governments[one].noted_lean += moved
 
 
 @rule

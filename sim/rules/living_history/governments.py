@@ -102,7 +102,7 @@ def fitted_log_odds(world: WorldRows, setting: SettingRows, state: int, risk: in
     """Return a state's fitted log-odds of a risk at home today."""
     record, government, year = world.states[state], world.governments[state], year_of(world.now[0].day)
     total = home_log_odds(record, government, risk, year, conflict)
-    if setting.history[0].is_outdated == 0:
+    if setting.history[0].version >= history.WITH_PATRONS:
         total += coefficients.ESTABLISHED * establishment(record, government, year)
     return total
 

@@ -1,12 +1,12 @@
-"""What a change of leader brings: a regime, an orientation, a calendar, and the answer of a patron that has been left."""
+"""What a change of leader brings: a regime, an orientation and a calendar."""
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.living_history import coefficients
 from sim.rules.living_history.character import end_character
-from sim.rules.living_history.course import follows_record, hold_democracy, leave_course, review_course
+from sim.rules.living_history.course import follows_record, hold_democracy, leave_course, review_course, shift_without_turning
 from sim.rules.living_history.falls import end_government
 from sim.rules.living_history.governments import establishment
-from sim.rules.living_history.sanctions import answer_turn
+from sim.rules.living_history.holdings import watch
 from sim.rules.living_history.successions import schedule_election
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import clamp, share
@@ -15,15 +15,17 @@ from sim.rules.world.alignment import is_patron, lean, turn_from
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.lasting import shift_affinity_for_good
 from sim.rules.world.memberships import set_status
-from sim.rules.world.queries import in_force, is_member
+from sim.rules.world.queries import in_force
 from sim.rules.world.rng import L_LEADER, derive_key, normal, random_uniform
 from sim.rules.world.row_types import ChronicleRow, SettingRows, WorldRows
-from sim.rules.world.succession import count_fall, has_installed
+from sim.rules.world.succession import count_fall, has_installed, serves_outsider
 
 REGIME, ORIENTATION = 1, 2
 """RNG steps."""
 NOTICEABLE_TURN = 0.1
 """The smallest change of orientation that the chronicle reports."""
+SERVILE = 0.6
+"""The least affinity of an imposed government with the state that has imposed it. An assumption."""
 LEAST_DEMOCRACY, MOST_AUTOCRACY = 0.35, 0.6
 """The democracy index below which a democracy has become personal rule, and above which any other regime is a democracy."""
 
@@ -102,6 +104,8 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     p, now, government = setting.parameters[0], world.now[0], world.governments[state]
     occasion = derive_key(world.states[state].number, year_of(now.day), how)
     has_fallen = how == kinds.OUSTED or how == kinds.DEPOSED
+    if has_fallen or not follows_record(world, setting, state):
+        watch(world, setting, state)
     if has_fallen:
         leave_course(world, setting, state, history.UNRECORDED_FALL, patron=-1)
         count_fall(world, state)
@@ -123,6 +127,8 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     turn = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0))
     if is_patron(setting, backer):
         turn = -abs(turn) if backer == setting.history[0].first_patron else abs(turn)
+    elif backer >= 0:
+        turn = -abs(turn) if lean(world, setting, backer) < lean(world, setting, state) else abs(turn)
     elif is_beaten and is_patron(setting, last_attacker(world, state)):  # no successor turns to the power that took its land
         turn = abs(turn) if last_attacker(world, state) == setting.history[0].first_patron else -abs(turn)
     spread = p.orientation_after_fall if has_fallen else p.orientation_after_succession
@@ -132,16 +138,20 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     reorient(world, setting, state, turn * spread)
     if is_beaten:  # a turn that a war brings is no defection, or each war would be the cause of the next
         government.usual_lean += lean(world, setting, state) - before
+    if backer >= 0 and has_installed(world, backer, state):
+        shift_without_turning(world, setting, state, backer, max(0.0, SERVILE - world.pairs[state, backer].affinity))
 
 
 @rarely_called
 @rule
-def break_with_allies(world: WorldRows, setting: SettingRows, state: int, backer: int) -> None:
+def break_with_allies(world: WorldRows, setting: SettingRows, state: int) -> None:
     """After a fall, freeze the seat of a government that defects from an alliance's leader, or that an outsider installed."""
     for organisation in range(world.organisations.shape[0]):
         group, seat = world.organisations[organisation], world.seats[organisation, state]
-        if group.kind == kinds.ALLIANCE and seat.status == kinds.MEMBER and group.leading != state:
-            is_imposed = backer >= 0 and has_installed(world, backer, state) and not is_member(world, organisation, backer)
+        is_imposed = serves_outsider(world, organisation, state)
+        if is_imposed and seat.status == kinds.SIGNATORY:
+            set_status(world, organisation, state, kinds.OUTSIDE, kinds.E_STATUS_LAPSED)
+        elif group.kind == kinds.ALLIANCE and seat.status == kinds.MEMBER and group.leading != state:
             if in_force(world, organisation) and (is_imposed or turn_from(world, setting, state, group.leading) >= 1.0):
                 seat.grievance, seat.moved_on = max(seat.grievance, setting.parameters[0].rupture_grievance), world.now[0].day
                 set_status(world, organisation, state, kinds.FROZEN, kinds.E_FROZE)
@@ -164,7 +174,7 @@ def note_scripted_change(world: WorldRows, setting: SettingRows, state: int, eve
 
 @rule
 def note_leader(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> None:
-    """Apply what follows from a new leader. Off the recorded course, a patron that it has turned from may answer."""
+    """Apply what follows from a new leader."""
     state, government = row.who, world.governments[row.who]
     if row.detail == kinds.NO_EXIT:
         note_scripted_change(world, setting, state, row.subject)
@@ -174,9 +184,6 @@ def note_leader(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
         succeed(world, setting, state, row.detail, row.whom)
     review_course(world, setting, state)
     if government.last_fall == world.now[0].day and world.states[state].played == 0:
-        break_with_allies(world, setting, state, row.whom)
-    if government.on_course == 1:
-        return
-    if row.detail == kinds.NO_EXIT and government.regime_set_on == world.now[0].day:
+        break_with_allies(world, setting, state)
+    if government.on_course == 0 and row.detail == kinds.NO_EXIT and government.regime_set_on == world.now[0].day:
         hold_democracy(world, state, coefficients.USUAL_DEMOCRACY[government.regime])
-    answer_turn(world, setting, state)

@@ -85,6 +85,14 @@ def is_exhausted(world: WorldRows, first: int, second: int) -> bool:
 
 
 @rule
+def usual_chances(world: WorldRows, setting: SettingRows, attacker: int, target: int) -> tuple[float, float]:
+    """Return the chances of force and of war that the record accounts for. It says nothing of a state off its course."""
+    if world.governments[attacker].on_course == 0 or world.governments[target].on_course == 0:
+        return 0.0, 0.0
+    return reference_of_attack(world, setting, attacker, target)
+
+
+@rule
 def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dispute: int) -> int:
     """Return what the attacker decides on: `WAR`, `CLASH`, `FORCE` or `NO_RISK`. One random number decides all three."""
     attacker, target, situation = opening.first, opening.second, world.situation[0]
@@ -92,7 +100,7 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     force = attack_chance(situation, setting, history.FORCE)
     if opening.draw >= force:  # none of the chances below is higher
         return history.NO_RISK
-    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    usual_force, usual_war = usual_chances(world, setting, attacker, target)
     force = unrecorded_chance(world, setting, force, usual_force)
     undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
     if opening.draw < undeterred and not is_exhausted(world, attacker, target):
@@ -128,7 +136,7 @@ def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dis
     borrow_rows(world)
     assess(world, setting, attacker, target, dispute)
     assess_allies(world, setting, attacker, target, dispute, event=-1)
-    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    usual_force, usual_war = usual_chances(world, setting, attacker, target)
     force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), usual_force)
     war = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
     war = 0.0 if is_exhausted(world, attacker, target) else war

@@ -1,9 +1,8 @@
 """The trade bans with which a patron answers a defection, a conquest or a war. Force is weighed with all other attacks."""
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.vocab import history, kinds
+from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import year_of
-from sim.rules.world.alignment import estrangement
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.pools import open_decision
 from sim.rules.world.rng import L_LEADER, derive_key, random_uniform
@@ -11,12 +10,6 @@ from sim.rules.world.row_types import SettingRows, WorldRows
 
 SANCTION = 4
 """An RNG step."""
-
-
-@rule
-def rival_of(setting: SettingRows, patron: int) -> int:
-    """Return the other patron."""
-    return setting.history[0].first_patron + setting.history[0].second_patron - patron
 
 
 @rarely_called
@@ -44,13 +37,3 @@ def consider_ban(
             decision.whom, decision.option, decision.value = state, kinds.TRADE_BAN, resented
             decision.chosen_by = kinds.BY_JUDGEMENT
             log_event(world, kinds.E_TRADE_BANNED, who=patron, whom=state, subject=about, detail=cause, value=resented)
-
-
-@rule
-def answer_turn(world: WorldRows, setting: SettingRows, state: int) -> None:
-    """Let the patron from which a state has turned consider a ban, unless its government is turning back."""
-    for side in range(2):
-        patron = setting.history[0].first_patron if side == 0 else setting.history[0].second_patron
-        is_returning = world.governments[state].turn * (-1.0 if side == 0 else 1.0) > 0.0
-        resented = 0.0 if is_returning else estrangement(world, setting, patron, state)
-        consider_ban(world, setting, patron, state, resented=resented, cause=history.OF_TURN, about=rival_of(setting, patron))

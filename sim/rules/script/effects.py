@@ -1,6 +1,7 @@
 """Apply the effects of an event in order."""
 
 from sim.rules.compiler import rarely_called, rule
+from sim.rules.living_history.holdings import watch_all
 from sim.rules.script.due_days import make_due
 from sim.rules.script.effects_crises import change_crises
 from sim.rules.script.effects_deals import make_deal
@@ -76,6 +77,8 @@ def apply_effects(world, setting, first, event):
     state that has ended, and a joint act of an alliance that has fewer than two members.
     """
     line, amount = first, 0.0
+    if first > 0 and event >= 0 and setting.recorded[event].is_added == 1:
+        watch_all(world, setting)
     while first > 0 and line < setting.instructions.shape[0]:
         step = setting.instructions[line]
         if step.op == END:

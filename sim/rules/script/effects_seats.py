@@ -25,6 +25,7 @@ from sim.rules.world.memberships import set_status
 from sim.rules.world.pools import close_decision, open_decision
 from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.succession import serves_outsider
 
 TO_BE_DRAWN = 0
 """Value of `ratify_on` for a ratification date that has not been sampled yet."""
@@ -38,8 +39,8 @@ def change_seat(world, setting, step, event):
         return
     if is_member(world, organisation, state):
         change_membership(world, step)
-        if step.op in (LEAVE, FREEZE) and event >= 0 and setting.recorded[event].is_added == 1:
-            world.governments[state].taken_out_on = world.now[0].day
+    elif serves_outsider(world, organisation, state) and (event < 0 or setting.recorded[event].is_added == 0):
+        return  # the world's script was written for a government of its own
     elif step.op == SIGN:
         set_status(world, organisation, state, kinds.SIGNATORY, kinds.E_SIGNED)
         world.seats[organisation, state].ratify_on = TO_BE_DRAWN

@@ -5,7 +5,7 @@ keeps its row. Population, GDP and forces move by `sim.rules.world.transfers`, s
 """
 
 from sim.rules.compiler import rule
-from sim.rules.living_history.neighbours import alarm_neighbours
+from sim.rules.living_history.holdings import note_deed
 from sim.rules.script.opcodes import DISSOLVE, MERGE, RENAME
 from sim.rules.script.state_business import close_business
 from sim.rules.script.state_estate import close_for_good, end_relations, pass_bases, pass_claims, pass_memberships, pass_units
@@ -37,7 +37,7 @@ def change_state(world: WorldRows, setting: SettingRows, line: int, event: int) 
         log_event(world, kinds.E_MERGED if step.op == MERGE else kinds.E_DISSOLVED, who=step.a, whom=step.b)
         is_added = step.op == MERGE and event >= 0 and setting.recorded[event].is_added == 1
         if is_added and not has_installed(world, step.b, step.a):  # that conquest has been answered
-            alarm_neighbours(world, setting, step.b, step.a, history.OF_ANNEXATION)
+            note_deed(world, setting, step.b, history.OF_ANNEXATION, step.a)
         end_state(world, step.a, step.b, step.c == 1)
 
 

@@ -20,6 +20,9 @@ from sim.rules.world.crises.expeditions import (
 from sim.rules.world.crises.memory import remember_troops
 from sim.rules.world.crises.occupation import country_of
 from sim.rules.world.deals import add_grievance
+from sim.rules.world.forces import leave_force
+from sim.rules.world.military.belligerents import is_open_war
+from sim.rules.world.pools import crisis_slot
 from sim.rules.world.queries import keeps_troops_home, strength
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import commitment_under
@@ -162,7 +165,11 @@ def recall_troops(world: WorldRows, state: int, host: int) -> None:
 
 @rule
 def leave_war(world: WorldRows, state: int, enemy: int) -> None:
-    """Recall the troops with which a state has joined a war against another."""
+    """Recall the troops with which a state has joined a war against another, under any flag."""
     for force in range(world.now[0].deployments_used):
+        deployment, crisis = world.deployments[force], crisis_slot(world, world.deployments[force].crisis)
         if enemy_in_war(world, force) == enemy:
             recall_contingent(world, force, state)
+        elif deployment.serial > 0 and deployment.organisation >= 0 and crisis >= 0 and is_open_war(world.crises[crisis]):
+            if world.crises[crisis].aggressor == enemy and deployment.instrument != kinds.PEACEKEEPERS:
+                leave_force(world, force, state, kinds.E_SEPARATE_PEACE, deployment.organisation)

@@ -22,6 +22,7 @@ from sim.rules.world.pools import crisis_slot
 from sim.rules.world.promises import owes
 from sim.rules.world.queries import allied, in_force, is_member, member_count
 from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.succession import has_installed
 
 
 @rule
@@ -148,6 +149,10 @@ def fact(world: WorldRows, op: int, a: int, b: int) -> float:
         return float(world.setbacks[a].lost_land)
     if op == opcodes.SOLDIERS_LOST:
         return world.setbacks[a].soldiers_lost
+    if op == opcodes.INVADERS:
+        return world.pairs[a, b].invaders
+    if op == opcodes.INSTALLED:
+        return 1.0 if has_installed(world, a, b) else 0.0
     if op == opcodes.TROOPS_SENT:
         return facts.troops_sent(world, a, b)
     if op == opcodes.TROOPS_HOSTED:

@@ -207,6 +207,14 @@ SOLDIERS_LOST = question(
     "soldiers_lost", (STATE,), A_NUMBER, "the state's soldiers killed since the run or game began",
     follows=(SETBACKS, "soldiers_lost"),
 )  # fmt: skip
+INVADERS = question(
+    "invaders", PAIR, A_NUMBER,
+    "the most troops that the first state has had in the field in a war that it began on the second; 0 if it has begun none",
+    example="invaders(RUS, UKR) > 100000",
+)  # fmt: skip
+INSTALLED = question(
+    "installed", PAIR, A_TRUTH, "whether the first state's army or rebels brought the second's government to power"
+)
 TROOPS_SENT = question(
     "troops_sent", PAIR, A_NUMBER, "troops of the first state in a collective force or an expedition in the second, today"
 )

@@ -1021,6 +1021,23 @@ E_OUTVOTED_LEAVING = event(
     "outvoted member leaving", "membership",
     "{who} will not stay in {organisation} after being outvoted on troops for {whom|an ally}",
 )
+E_LEFT_FORCE = event(
+    "left force", "forces",
+    "{who} takes its troops out of {whom}, as it has left {organisation|the alliance}",
+)
+E_SEPARATE_PEACE = event(
+    "separate peace", "forces",
+    "{who} takes its troops out of {whom}, as it has made peace with the enemy",
+)
+E_END_OPENED_BY_GOVERNMENT = event(
+    "end opened by a government", "crises",
+    "The fight in {who} need not end as on record, because {whom|one side} has another kind of government",
+)
+E_RESENTED = event(  # `subject` is the rival patron
+    "loss resented", "diplomacy",
+    "{who} resents the new course of {whom|another state}[, above all {alarm}], and their relations cool",
+    detail="alarm",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

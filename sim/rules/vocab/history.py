@@ -57,10 +57,17 @@ DEFERENCE = 3.0
 FORGIVEN = 0.5
 """The share of a new grievance with that organisation which a loyalist does not feel. An assumption."""
 
-ALARMS = ("none", "war", "annexation", "imposition", "turn", "exit")
-"""The deeds that others answer: a state begins a war, absorbs another, imposes a government on one, turns to the rival patron, or
-leaves a patron's alliance."""
-NO_ALARM, OF_WAR, OF_ANNEXATION, OF_CONQUEST, OF_TURN, OF_EXIT = range(6)
+ALARMS = ("none", "war", "annexation", "imposition", "turn", "exit", "base", "rival_alliance", "rival_base", "army", "character")
+"""What weighs most in a change that another state answers: a war, an annexation or an imposed government; a turn to the rival
+patron; the loss of an ally or a base; the rival's gain of either; more troops at the border; or a harder government there."""
+(
+    NO_ALARM, OF_WAR, OF_ANNEXATION, OF_CONQUEST, OF_TURN, OF_EXIT, OF_BASE, OF_RIVAL_ALLIANCE, OF_RIVAL_BASE, OF_ARMY,
+    OF_CHARACTER,
+) = range(11)  # fmt: skip
+
+CLAIMS = ("unstated", "land", "border")
+"""What a dispute is over: who rules a territory, or only where a line runs or how it may be crossed."""
+UNSTATED, TO_LAND, TO_BORDER = range(3)
 
 SETTLEMENT_REASONS = ("none", "government", "defeat", "mediation")
 """Why a dispute ends: one side has a new government, a war has decided it, or a clash was ended by mediation."""
@@ -81,7 +88,9 @@ EXPLAINED = ("state", "pair", "dispute")
 """What a recorded event can be the cause of: a series of a state, a series of a pair, or a dispute."""
 OF_STATE, OF_PAIR, OF_DISPUTE = range(3)
 
-REFERENCE_VERSION = 2
-"""Rises when a change of the risks makes measured references unfit. Version 1 is that of release 0.2.0."""
+REFERENCE_VERSION = 3
+"""Rises with each new term of the risks. A scenario's risks have only the terms with which its reference was measured."""
+WITH_PATRONS, WITH_FRIENDS = 2, 3
+"""The first version with estrangement, and that with friendship and the deterrent of a great power."""
 DEMOCRATIC = 0.5
 """The democracy index from which a state without a stated regime is a democracy."""

@@ -13,6 +13,12 @@ def is_patron(setting: SettingRows, state: int) -> bool:
 
 
 @rule
+def rival_of(setting: SettingRows, patron: int) -> int:
+    """Return the other patron."""
+    return setting.history[0].first_patron + setting.history[0].second_patron - patron
+
+
+@rule
 def lean(world: WorldRows, setting: SettingRows, state: int) -> float:
     """Return a state's position between the first patron (-1) and the second (1), from its affinities; 0 for a patron."""
     first, second = setting.history[0].first_patron, setting.history[0].second_patron
@@ -41,6 +47,17 @@ def noticed_turn(p: ParameterRow, distance: float) -> float:
 def turn_from(world: WorldRows, setting: SettingRows, state: int, patron: int) -> float:
     """Return how far a state has turned from a patron to its rival, from 0 to 1; 0 if `patron` is none of the two."""
     return noticed_turn(setting.parameters[0], distance_turned(world, setting, state, patron))
+
+
+@rule
+def sides_with_rival(world: WorldRows, setting: SettingRows, state: int, patron: int) -> bool:
+    """Return whether a state stands a full turn beyond the middle, towards a patron's rival; False if `patron` is none."""
+    side = lean(world, setting, state) * (1.0 if patron == setting.history[0].first_patron else -1.0)
+    return (
+        is_patron(setting, patron)
+        and side >= setting.parameters[0].full_turn
+        and not allied(world, patron, rival_of(setting, patron))
+    )
 
 
 @rule

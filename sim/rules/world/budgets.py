@@ -10,7 +10,7 @@ from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.garrisons import change_command
 from sim.rules.world.memberships import move_affinity, move_opinion
-from sim.rules.world.military.means import economy_left
+from sim.rules.world.military.means import economy_against_series
 from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -38,14 +38,14 @@ def takes_part(world: WorldRows, setting: SettingRows, budget: int, state: int) 
 
 @rule
 def contribution_of(world: WorldRows, budget: int, state: int) -> float:
-    """Return a state's monthly contribution before any withholding. It shrinks with the state's economy."""
-    return world.budget_shares[budget, state].contribution * economy_left(world, state)
+    """Return a state's monthly contribution before any withholding. It grows and shrinks with the state's economy."""
+    return world.budget_shares[budget, state].contribution * economy_against_series(world, state)
 
 
 @rule
 def revenue_of(world: WorldRows, setting: SettingRows, budget: int) -> float:
-    """Return a budget's own monthly revenue. It shrinks with the holder's economy."""
-    return world.budgets[budget].revenue * economy_left(world, setting.budget_definitions[budget].payer)
+    """Return a budget's own monthly revenue. It grows and shrinks with the holder's economy."""
+    return world.budgets[budget].revenue * economy_against_series(world, setting.budget_definitions[budget].payer)
 
 
 @rule

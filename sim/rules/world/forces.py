@@ -1,11 +1,12 @@
 """Operations on a deployed force, shared by the law (when a mandate ends) and by the force's own schedule."""
 
-from sim.rules.compiler import rule
-from sim.rules.vocab import kinds
+from sim.rules.compiler import rarely_called, rule
+from sim.rules.vocab import deeds, kinds
 from sim.rules.vocab.calendar import NEVER
+from sim.rules.vocab.contingents import AS_ORDERED
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.military.arrivals import log_contingent, log_half_strength, stop_flow
-from sim.rules.world.pools import free_deployment
+from sim.rules.world.pools import crisis_slot, free_deployment
 from sim.rules.world.row_types import WorldRows
 
 
@@ -91,3 +92,32 @@ def release_force(world: WorldRows, force: int) -> None:
         contingent.troops = 0.0
         contingent.arrives = NEVER
     free_deployment(world, force)
+
+
+@rarely_called
+@rule
+def leave_force(world: WorldRows, force: int, state: int, kind: int, organisation: int) -> None:
+    """Take a state's troops out of a force, and log the reason as an event of this `kind`. It sends none that it has promised."""
+    deployment, contingent = world.deployments[force], world.contingents[force, state]
+    if deployment.stage == kinds.MOBILISING:
+        contingent.answer, contingent.troops = 0, 0.0
+    elif contingent.troops > 0.0 and (deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE):
+        log_event(world, kind, who=state, whom=deployment.host, organisation=organisation, subject=deployment.crisis)
+        withdraw_contingent(world, force, state, AS_ORDERED)
+        if deployment.troops < 1.0:
+            order_home(world, force)
+    crisis = crisis_slot(world, deployment.crisis)
+    if crisis >= 0 and world.positions[crisis, state].deed == deeds.SENT_TROOPS:
+        world.positions[crisis, state].deed = deeds.LEFT_EARLY
+
+
+@rarely_called
+@rule
+def leave_forces(world: WorldRows, organisation: int, state: int) -> None:
+    """Take a state that has left an organisation out of its forces, and end the help that it gives a member as its patron."""
+    for force in range(world.now[0].deployments_used):
+        deployment, crisis = world.deployments[force], crisis_slot(world, world.deployments[force].crisis)
+        is_as_patron = deployment.organisation < 0 and deployment.instrument == kinds.COLLECTIVE_DEFENCE
+        is_as_patron = is_as_patron and crisis >= 0 and world.crises[crisis].organisation == organisation
+        if deployment.serial > 0 and (deployment.organisation == organisation or is_as_patron):
+            leave_force(world, force, state, kinds.E_LEFT_FORCE, organisation)

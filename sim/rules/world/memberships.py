@@ -4,6 +4,7 @@ from sim.rules.compiler import rule
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.chronicle import log_event
+from sim.rules.world.forces import leave_forces
 from sim.rules.world.queries import in_force, is_member
 from sim.rules.world.row_types import WorldRows
 from sim.rules.world.tables.quantities import LEAST_SUPPORT, MOST_SUPPORT
@@ -64,6 +65,8 @@ def set_status(world, organisation, state, status, event):
         seat.leaves_on = NEVER
     review_leader(world, organisation)
     log_event(world, event, who=state, organisation=organisation, subject=before, detail=status, value=seat.opinion)
+    if was_member and not is_member(world, organisation, state) and status != kinds.ENDED:
+        leave_forces(world, organisation, state)
 
 
 @rule

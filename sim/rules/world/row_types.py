@@ -58,6 +58,7 @@ class NowRow:
     events_moved: int
     history_year: int
     history_seed: int
+    is_watching: int
     history_heard: int
     openings_used: int
     crises_mode: int
@@ -273,6 +274,8 @@ class DisputeRow:
     first_initiates: int
     rivals: int
     off_territory: int
+    claim: int
+    piece: int
     first_guards: float
     second_guards: float
     first_edge: float
@@ -909,6 +912,7 @@ class PairRow:
     threat: float
     recognition: int
     stance: float
+    invaders: float
 
 
 class StretchRow:
@@ -1065,9 +1069,12 @@ class GovernmentRow:
     turn: float
     loyalty: float
     appeals_ended_on: int
-    taken_out_on: int
     defected_from: int
-    courted_by: int
+    is_watched: int
+    noted_lean: float
+    noted_hardness: float
+    deed: int
+    victim: int
 
 
 class FeudRow:
@@ -1078,6 +1085,9 @@ class FeudRow:
     ended_by: int
     ended_on: int
     war_ended_on: int
+    base: float
+    alliance: int
+    menace: float
 
 
 class OpeningRow:
@@ -1096,6 +1106,8 @@ class SituationRow:
     land_border: float
     sea_border: float
     great_powers: float
+    deterrent: float
+    friendship: float
     rivals: float
     disputed: float
     gravity: float
@@ -2339,6 +2351,7 @@ class ParameterRow:
     stake_of_leader: float
     stake_of_member: float
     stake_of_border: float
+    stake_of_base: float
     word_years: float
     great_power_danger: float
     war_army: float
@@ -2825,7 +2838,7 @@ class HistoryRow:
     second_patron: int
     record_until: int
     first_year: int
-    is_outdated: int
+    version: int
 
 
 class RecordedRow:

@@ -4,6 +4,7 @@ from sim.rules.compiler import rule
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
 from sim.rules.world.chronicle import log_event
+from sim.rules.world.queries import is_member
 from sim.rules.world.row_types import WorldRows
 
 AGE_AT_ACCESSION = 54.0
@@ -57,3 +58,13 @@ def lose_office(world: WorldRows, state: int, how: int) -> None:
 def has_installed(world: WorldRows, backer: int, state: int) -> bool:
     """Return True while a state is governed by those whom another's army or rebels brought to power."""
     return world.states[state].victors_sponsor == world.states[backer].number
+
+
+@rule
+def serves_outsider(world: WorldRows, organisation: int, state: int) -> bool:
+    """Return True if a state's government was imposed by one that is outside an alliance or bloc, and so will not join it."""
+    is_military = world.organisations[organisation].kind == kinds.ALLIANCE or world.organisations[organisation].kind == kinds.BLOC
+    for backer in range(world.states.shape[0] if is_military and world.states[state].victors_sponsor != 0 else 0):
+        if has_installed(world, backer, state):
+            return world.states[backer].present == 1 and not is_member(world, organisation, backer)
+    return False

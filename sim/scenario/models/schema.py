@@ -125,6 +125,12 @@ class DisputeEntry(Strict):
     delimited: bool = Field(True, description="whether the border is agreed")
     tension: Share = 0.3
     first_initiates: bool = Field(False, description="only the first side would open fire")
+    claim: Literal["land", "border"] | None = Field(
+        None,
+        description="`land` if they dispute who rules a territory, which makes a war likelier; `border` for a line or a passage. "
+        "Without it, a `severity` of 1 or more means `land`",
+    )
+    piece: Identifier | None = Field(None, description="the piece of the map that the first side takes if it wins a war over it")
     rivals: bool = Field(False, description="the two regard each other as enemies; used by living history")
     treaty_territory: bool = Field(True, description="whether the target's treaties cover the land; used by living history")
     source: str | None = None

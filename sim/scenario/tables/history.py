@@ -88,10 +88,11 @@ def fill_history(setting: Setting, scenario: Scenario, names: Names) -> None:
             entry = recorded[names.event(name)]
             entry.leader_of, entry.is_fall = names.state(change.state), change.how in ("ousted", "deposed")
     _fill_added(setting, scenario, names)
+    row.version = history.REFERENCE_VERSION
     if scenario.history != "living":
         return
-    row.mode, row.first_year, row.is_outdated = history.LIVING, scenario.span.first.year, is_outdated(scenario)
-    reference = scenario.reference
+    row.mode, row.first_year, reference = history.LIVING, scenario.span.first.year, scenario.reference
+    row.version = row.version if reference is None else reference.version
     chances = reference.events if reference is not None and has_usable_reference(scenario) else {}
     for name, event in scenario.events.items():
         entry = recorded[names.event(name)]

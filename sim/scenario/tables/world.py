@@ -1,7 +1,7 @@
 """Fill the initial world state of a scenario, with one function per mutable table. The pools start empty."""
 
 from sim.rules.script.opcodes import ASK_BASE, SET_BASE
-from sim.rules.vocab import kinds, theatre
+from sim.rules.vocab import history, kinds, theatre
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.vocab.readings import AT_DAY
 from sim.rules.world.layout import Setting, World
@@ -123,6 +123,7 @@ def _fill_disputes(world: World, scenario: Scenario, names: Names) -> None:
         row.severity, row.tension = dispute.severity, dispute.tension
         row.delimited, row.first_initiates = dispute.delimited, dispute.first_initiates
         row.rivals, row.off_territory = dispute.rivals, not dispute.treaty_territory
+        row.claim, row.piece = history.CLAIMS.index(dispute.claim or "unstated"), hash_id(dispute.piece) if dispute.piece else 0
 
 
 def _fill_units(world: World, scenario: Scenario, names: Names) -> None:

@@ -76,7 +76,7 @@ def has_usable_reference(scenario: Scenario) -> bool:
 
 def is_outdated(scenario: Scenario) -> bool:
     """Return whether the scenario has a reference that was measured with an earlier version of the risks."""
-    return scenario.reference is not None and scenario.reference.version < history.REFERENCE_VERSION
+    return scenario.reference is not None and scenario.reference.version < history.WITH_PATRONS
 
 
 def is_kept_current(written: MergedSource) -> bool:

@@ -16,6 +16,7 @@ from sim.utils.language.messages import translatable
 
 CHOICES = translatable({
     kinds.E_WAVE_GATHERS: "A new wave is coming", kinds.E_FIGHTS_ON: "No ceasefire", kinds.E_GAVE_UP: "An ally goes home",
+    kinds.E_LEFT_FORCE: "An ally goes home", kinds.E_SEPARATE_PEACE: "An ally goes home",
     kinds.E_ALLY_KEPT: "An ally is kept, at a price", kinds.E_ALLY_UNPAID: "A tired ally gets nothing",
     kinds.E_TROOPS_SENT: "The patron sends more",
 })  # fmt: skip

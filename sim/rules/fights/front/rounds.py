@@ -19,6 +19,7 @@ from sim.rules.fights.front.comparison import (
     zeal_of,
 )
 from sim.rules.fights.front_setup import is_onslaught
+from sim.rules.fights.governments import has_inherited, taste_for_war
 from sim.rules.fights.losses import aid_of
 from sim.rules.fights.standoff import awaits_allies
 from sim.rules.vocab import theatre as words
@@ -85,10 +86,11 @@ def largest_call_up(world: WorldRows, setting: SettingRows, theatre: int, side: 
 
 @rule
 def stake_of(world: WorldRows, setting: SettingRows, theatre: int, side: int) -> float:
-    """Return a side's stake before its zeal. The first force shows what the war is worth, and a homeland adds to that."""
+    """Return a side's stake before its zeal. It follows from the first force and the government, and a homeland adds to it."""
     p, army = setting.parameters[0], army_of(world, setting, theatre, side)
     is_at_home = side == words.HOLDER and not has_lost_capital(world, theatre)
-    stake = p.war_stake * burden_of(world.theatre_sides[theatre, side].start, army)
+    record = world.theatre_sides[theatre, side]
+    stake = p.war_stake * burden_of(record.start, army) * taste_for_war(world, setting, record.state)
     return stake + (p.war_homeland * army if is_at_home else 0.0)
 
 
@@ -183,6 +185,7 @@ def decide(world: WorldRows, setting: SettingRows, theatre: int, side: int, seed
     worth, prospects, added = best_plan(world, setting, theatre, side, stake=stake, won=won)
     has_offered = contest.has_ceasefire == 1 if side == words.CHALLENGER else record.course >= words.OFFERS
     is_committed = side == words.CHALLENGER and is_onslaught(world, theatre) and won < 1.0
+    is_committed = is_committed and not has_inherited(world, theatre, side, contest.opened)
     if not is_committed and prospects > 0.0 and (worth <= 0.0 or not has_offered):
         reveal_zeal(record, zeal, zeal * (1.0 - worth / (stake * prospects)))  # at that zeal, fighting on would be worth 0
     if is_committed or worth > (RESUMING * stake if has_offered else 0.0):

@@ -8,6 +8,7 @@ import numpy as np
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.fights.allied_forces import bring_home, is_by_choice, row_of, strength_at_home
 from sim.rules.fights.front.comparison import DRAW_ZEAL, LEAST, ZEAL, price_of_soldier, prospects_of, share_won
+from sim.rules.fights.governments import taste_for_war
 from sim.rules.fights.losses import KILLED
 from sim.rules.vocab import contingents, deeds, kinds
 from sim.rules.vocab.arithmetic import log, ratio
@@ -31,6 +32,7 @@ def weariness_of(world: WorldRows, setting: SettingRows, theatre: int, state: in
     prospects = prospects_of(world, setting, theatre, side, 0.0)
     gain = max(0.0, prospects - prospects_of(world, setting, theatre, side, -power))
     gain += word * 0.5 * (1.0 + share_won(world, theatre, side) + prospects)
+    gain *= taste_for_war(world, setting, state)
     crisis = crisis_slot(world, world.theatres[theatre].crisis)
     appeased = world.positions[crisis, state].appeased if crisis >= 0 else 0.0
     return log(price_of_soldier(world, setting, theatre, state, bled) * word / gain) - appeased

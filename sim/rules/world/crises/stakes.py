@@ -1,6 +1,7 @@
-"""What a state has at stake in an ally: their dependence, a common border, and the word that it has given."""
+"""What a state has at stake in an ally: their dependence, a common border, its garrison there, and the word that it has given."""
 
 from sim.rules.compiler import rule
+from sim.rules.vocab import kinds
 from sim.rules.vocab.arithmetic import share
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
 from sim.rules.world.crises.expeditions import is_scripted_expedition
@@ -26,11 +27,22 @@ def word_given(world: WorldRows, setting: SettingRows, organisation: int, state:
 
 
 @rule
+def weight_of_bases(world: WorldRows, setting: SettingRows, holder: int, host: int) -> float:
+    """Return what a state's bases in another put at stake, from 0 to 1. Even a few thousand men are a pledge."""
+    men = 0.0
+    for base in range(world.bases.shape[0]):
+        record = world.bases[base]
+        men += record.personnel if record.host == host and record.holder == holder and record.status == kinds.BASE_OPEN else 0.0
+    return men / (men + setting.parameters[0].stake_of_base)
+
+
+@rule
 def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
-    """Return what a state has at stake in another, from 0 to 1. Any one of the three grounds can make it complete."""
+    """Return what a state has at stake in another, from 0 to 1. Any one of the four grounds can make it complete."""
     tie = max(world.pairs[state, ally].dependence, world.pairs[ally, state].dependence)
     border = setting.parameters[0].stake_of_border * setting.roads[state, ally].neighbours
-    return 1.0 - (1.0 - tie) * (1.0 - border) * (1.0 - word_given(world, setting, organisation, state, ally))
+    bases, word = weight_of_bases(world, setting, state, ally), word_given(world, setting, organisation, state, ally)
+    return 1.0 - (1.0 - tie) * (1.0 - border) * (1.0 - bases) * (1.0 - word)
 
 
 @rule

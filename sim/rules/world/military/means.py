@@ -1,7 +1,7 @@
 """What is left of a state's means. Its units, bases, lift and payments are written for its dated army and GDP."""
 
 from sim.rules.compiler import rule
-from sim.rules.vocab.arithmetic import clamp, square_root
+from sim.rules.vocab.arithmetic import square_root
 from sim.rules.world.row_types import WorldRows
 from sim.rules.world.tables.setting import T_ACTIVE_MILITARY, T_GDP, T_POPULATION
 
@@ -10,12 +10,16 @@ SMALLEST_SHARE = 0.01
 
 
 @rule
+def economy_against_series(world: WorldRows, state: int) -> float:
+    """Return a state's GDP relative to its dated one, for which its payments are written."""
+    transfer = world.transfers[state, T_GDP]
+    return 1.0 if transfer.added > 0.0 else max(SMALLEST_SHARE, transfer.factor)  # one that was set anew from zero has no series
+
+
+@rule
 def economy_left(world: WorldRows, state: int) -> float:
     """Return the share of its dated GDP that a state still has, at most 1. A boom builds no ships by itself."""
-    transfer = world.transfers[state, T_GDP]
-    if transfer.added > 0.0:  # a GDP that was set anew from zero has no series to fall short of
-        return 1.0
-    return clamp(transfer.factor, SMALLEST_SHARE, 1.0)
+    return min(1.0, economy_against_series(world, state))
 
 
 @rule

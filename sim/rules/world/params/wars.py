@@ -10,6 +10,7 @@ WAR_PARAMETERS: tuple[Parameter, ...] = (
     assumed("stake_of_member", 0.5, 0.0, 1.0, "index", "any other member's usual stake in an ally",
             "judgement: about that between two small members of the CSTO"),
     assumed("stake_of_border", 0.3, 0.0, 0.8, "index", "the stake that a state has in any neighbour"),
+    assumed("stake_of_base", 2000.0, 500.0, 10000.0, "persons", "the garrison that gives a state a stake of a half in its host"),
     assumed("word_years", 10.0, 1.0, 30.0, "years", "membership after which a newcomer counts as much as a founder"),
     assumed("great_power_danger", 3.0, 1.0, 10.0, "factor", "cost of fighting a great power, relative to another army as large"),
     assumed("war_army", 40000.0, 10000.0, 500000.0, "persons", "ready troops of an army that no state can fight cheaply"),

@@ -53,22 +53,28 @@ GOVERNMENTS = Table(
         integer(
             "appeals_ended_on", "0..", "last day on which a fall that the record lacks ended its appeals; 0 for never", "day"
         ),
-        integer("taken_out_on", "0..", "last day on which an added event ended or froze a seat of it; 0 for never", "day"),
         identity("defected_from", "`number` of the patron that has resented its exit; 0 for none"),
-        identity("courted_by", "`number` of the patron that has last welcomed its new course; 0 for none"),
+        flag("is_watched", "whether the others have noted where they stand with it, and will answer today's changes"),
+        real("noted_lean", "index", "", "its position between the patrons, as they noted it"),
+        real("noted_hardness", "index", "-1..1", "the hardness of its character, likewise"),
+        integer("deed", "0..3", "its gravest war or conquest of the day (`history.ALARMS`)"),
+        integer("victim", "0..", "the state that suffered it"),
     ),
 )
 
 FEUDS = Table(
     "feuds",
     ("f", "f"),
-    "The first state's past attacks on the second.",
+    "The first state's past attacks on the second, and what it held and feared there before a change that it will answer.",
     (
         real("heat", "years", "0..", HEAT.format("an attack")),
         day("last_attack", "day of the latest"),
         integer("ended_by", "0..3", "whether the latest ended in a defeat or by mediation (`history.SETTLEMENT_REASONS`)"),
         integer("ended_on", "0..", "day on which it did", "day"),
         integer("war_ended_on", "0..", "day on which its latest war ended; 0 for never", "day"),
+        real("base", "index", UNIT, "the weight of its bases there"),
+        integer("alliance", "0..", "1 + the index of the alliance in which it led the second; 0 for none"),
+        real("menace", "share", UNIT, "the share of the second's troops near its border in the strength of both"),
     ),
 )
 
@@ -93,6 +99,8 @@ SITUATION = Table(
         real("land_border", "", UNIT, "whether the two share a land border"),
         real("sea_border", "", UNIT, "whether they are neighbours across water only"),
         real("great_powers", "states", "0..2", "great powers among the two"),
+        real("deterrent", "", UNIT, "whether the target is one"),
+        real("friendship", "index", UNIT, "their affinity above 0, if they have no dispute"),
         real("rivals", "", UNIT, "whether they are rivals"),
         real("disputed", "", UNIT, "whether they have an open dispute; a minor one counts in part"),
         real("gravity", "share", UNIT, "that dispute's severity s, as s / (1 + s); 0 without one"),
@@ -121,7 +129,7 @@ HISTORY = Table(
         index("second_patron", "the patron at orientation 1"),
         day("record_until", "last day that the reference covers; before the first day if there is none"),
         integer("first_year", "0..", "the year of the first row of the reference"),
-        flag("is_outdated", "whether the reference lacks terms of today's risks, which must then be left out"),
+        integer("version", "0..", "the version of its reference (`history.REFERENCE_VERSION`); later terms are left out"),
     ),
 )
 

@@ -48,6 +48,7 @@ NOW = Table(
         integer("events_moved", "0..", "how often a dated event has been moved to another day"),
         day("history_year", "1 January of the year for which `openings` were drawn; 0 before the first"),
         identity("history_seed", "the seed with which they were drawn"),
+        flag("is_watching", "whether any state is watched, so that others may have to answer it today"),
         integer("history_heard", "0..", "chronicle rows whose consequences living history has applied"),
         integer("openings_used", "0..", "rows of `openings` in use"),
         integer("crises_mode", "0..2", "scripted crises, generated crises or both (`kinds.CRISES_MODES`)"),
@@ -312,6 +313,8 @@ DISPUTES = Table(
         flag("first_initiates", "whether only the first side would open fire"),
         flag("rivals", "whether the two sides regard each other as enemies"),
         flag("off_territory", "whether the disputed land is outside the territory that treaties cover"),
+        integer("claim", "0..2", "what it is over (`history.CLAIMS`)"),
+        identity("piece", "`number` of the map piece that the first side claims; 0 for none"),
         real("first_guards", "persons", "0..", "troops that the first side has kept facing the second since their last war"),
         real("second_guards", "persons", "0..", "the same for the second side"),
         real("first_edge", "", "", "what a past deadlock adds to the logarithm of the first side's odds in their next war"),
@@ -606,6 +609,12 @@ PAIRS = Table(
         real("threat", "index", UNIT, "how much the first fears the second"),
         integer("recognition", "0..1", "whether the first has recognised what the second asked it to recognise"),
         real("stance", "logit", "-20..20", "what pledges and courting add to the first state's votes and troops for the second"),
+        real(
+            "invaders",
+            "persons",
+            "0..",
+            "the most troops that the first has had in the field in a war that it began on the second",
+        ),
     ),
 )
 
