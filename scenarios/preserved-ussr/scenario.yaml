@@ -46,6 +46,9 @@ remove:
   - disputes.kazakh-chinese-border
   - disputes.kyrgyz-chinese-border
   - disputes.pamir-border
+  - disputes.kazakh-uzbek-border
+  - disputes.david-gareja
+  - disputes.palanca
   - bases.sevastopol
   - bases.hantsavichy
   - bases.gyumri-before

@@ -180,10 +180,13 @@ disputes:
     between: [RUS, UKR]
     over: "the fleet at Sevastopol, Crimea, and the vote of December 1991"
     since: 1991-12-01
+    claim: land
+    piece: UA-CRIMEA
     severity: 0.5
     delimited: true
     tension: 0.30
     first_initiates: true
+    source: "invented, after the real quarrel of 1992"
 
 # Income is 1,020 against outlays of 1,105, so the opening balance lasts about a year.
 budgets:

@@ -1015,7 +1015,7 @@ cards:
     meter: trust
     since: 2021-10-01
     until: 2022-02-09
-    if: "member(BLR, CSTO) and affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR)"
+    if: "member(BLR, CSTO) and affinity(BLR, RUS) > 0.4 and holds(RUS, UA-CRIMEA)"
     place: Minsk
     speaker: {office: commander}
     title: "Calling in Minsk's debt"
@@ -1460,7 +1460,7 @@ cards:
     seats: [BLR]
     meter: threat
     at: 2022-01-18
-    if: "affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and not fired(belarus_staging_2022)"
+    if: "affinity(BLR, RUS) > 0.4 and holds(RUS, UA-CRIMEA) and not fired(belarus_staging_2022)"
     place: Gomel
     speaker: {office: chief of staff}
     title: "Thirty thousand guests"

@@ -887,7 +887,7 @@ cards:
     since: 2022-01-01
     until: 2022-02-15
     opens: true
-    if: "disputed(RUS, UKR) and not fired(ukraine_2022)"
+    if: "disputed(RUS, UKR) and holds(RUS, UA-CRIMEA) and not fired(ukraine_2022)"
     place: capital
     speaker: {office: foreign minister}
     title: "Talks in Geneva"
@@ -937,7 +937,7 @@ cards:
     meter: threat
     at: 2022-02-21
     if: >-
-      fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and
+      holds(RUS, UA-CRIMEA) and affinity(RUS, UKR) < 0.2 and
       not member(UKR, NATO) and not flag(no-order-of-february)
     presumes: "fact(alliance) and fact(allies)"
     place: Moscow

@@ -41,7 +41,7 @@ states:
   USA: {government: {regime: democracy, born: 1924, orientation: 1, leader: George H. W. Bush, elections: {next: 1993-01-20}}}
 
 disputes:
-  karabakh: {rivals: true, treaty_territory: false}
+  karabakh: {treaty_territory: false}
 
 events:
   # Attacks between states.
@@ -63,7 +63,6 @@ events:
       affinity: [[RUS, UKR], [RUS, USA], [RUS, GBR], [RUS, FRA], [RUS, DEU], [UKR, GBR], [UKR, FRA], [UKR, DEU]]
       active_military: [UKR]
       stability: [UKR]
-      disputes: [crimea-donbas]
   donbas_2014: {occurs: conditioned, narrative: "Russian regulars entered the war in the Donbas"}
   karabakh_2020:
     occurs: conditioned

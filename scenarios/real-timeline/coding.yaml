@@ -336,6 +336,7 @@ disputes:
       between: [AZE, ARM]
       over: Nagorno-Karabakh
       class: contested
+      piece: AZ-KARABAKH
       delimited: false
       first_initiates: true
       why: "Azerbaijan is the side that wants the line moved; the common border was never delimited"
@@ -348,7 +349,16 @@ disputes:
       delimited: true
       first_initiates: true
       why: Moldova has not sought it by force since 1992
-    - {id: crimea-donbas, between: [RUS, UKR], over: Crimea, class: contested, delimited: true}
+    - id: crimea-donbas
+      between: [RUS, UKR]
+      over: Crimea
+      class: contested
+      piece: UA-CRIMEA
+      delimited: true
+      arose: {day: 1992-05-21, over: "Crimea, Sevastopol and the Kerch Strait"}
+      why: >-
+        Russia's parliament declared the transfer of Crimea void on 21 May 1992. The treaties of 1997 and 2003 left the Kerch Strait
+        undivided, so by the rule they did not end the quarrel; coded with hindsight
     - {id: belarus-ukraine, between: [BLR, UKR], over: Russian use, class: border, delimited: true}
     - {id: vorukh, between: [KGZ, TJK], over: undemarcated, class: border, delimited: false}
     - {id: fergana-kyrgyz-uzbek, between: [KGZ, UZB], over: Fergana, class: border, delimited: false}
@@ -366,6 +376,29 @@ disputes:
     - {id: kazakh-chinese-border, between: [KAZ, CHN], over: border settled, class: border, delimited: false}
     - {id: kyrgyz-chinese-border, between: [KGZ, CHN], over: border, class: border, delimited: false}
     - {id: pamir-border, between: [TJK, CHN], over: Pamir, class: border, delimited: false}
+  # Quarrels that meet the rule of CODING.md and are not in states.yaml. Unless `why` names a source, they are background.
+  quiet:
+    - id: kazakh-uzbek-border
+      between: [KAZ, UZB]
+      over: Bagys, Arnasai and the lead in Central Asia
+      since: 1991-12-16
+      until: 2003-09-05
+      why: "a rivalry over territory from 1991 (Thompson, Sakuwa and Suhas); the border treaties came into force in 2003"
+    - {id: amur-islands, between: [CHN, RUS], over: islands in the Amur and the Argun, since: 1991-12-25, until: 2005-06-02}
+    - {id: david-gareja, between: [GEO, AZE], over: the monastery of David Gareja, since: 1991-12-25}
+    - {id: palanca, between: [MDA, UKR], over: Palanca and the bank of the Danube, since: 1991-12-25, until: 2001-11-18}
+    - id: termez-border
+      between: [AFG, UZB]
+      over: shelter for the Islamic Movement of Uzbekistan
+      since: 1998-08-08
+      until: 2001-11-13
+      first_initiates: true
+    - id: helmand
+      between: [IRN, AFG]
+      over: the water of the Helmand, and Taliban rule
+      since: 1996-09-27
+      until: 2001-11-13
+      why: "a rivalry over territory from 1996 to 2001 (Thompson, Sakuwa and Suhas)"
   policy:
     - {between: [RUS, USA], over: enlargement}
     - {between: [CHN, USA], over: Taiwan}

@@ -530,7 +530,7 @@ events:
     title: "Russian troops seize Crimea"
     in_article: false
     at: 2014-02-27
-    if: "affinity(RUS, UKR) < 0.8 and not flag(no-walk-in-crimea)"
+    if: "affinity(RUS, UKR) < 0.8 and not holds(RUS, UA-CRIMEA) and not flag(no-walk-in-crimea)"
     crisis:
       kind: aggression
       target: UKR
@@ -944,7 +944,7 @@ events:
     in_article: false
     at: 2022-02-24
     if: >-
-      fired(crimea_2014) and outcome(crimea_2014) != "held" and outcome(crimea_2014) != "settled" and affinity(RUS, UKR) < 0.2 and
+      holds(RUS, UA-CRIMEA) and affinity(RUS, UKR) < 0.2 and
       not member(UKR, NATO) and not flag(no-order-of-february)
     crisis:
       kind: aggression
@@ -1172,7 +1172,7 @@ events:
     title: "Ukrainian troops enter the Kursk region of Russia"
     narrative: "Ukrainian troops entered Russia's Kursk region"
     at: 2024-08-06
-    if: 'crisis_open(ukraine_2022)'
+    if: 'crisis_open(ukraine_2022) and on_course(UKR)'
     crisis:
       kind: aggression
       target: RUS

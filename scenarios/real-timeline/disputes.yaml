@@ -8,6 +8,9 @@ disputes:
     between: [AZE, ARM]
     over: "Nagorno-Karabakh and the border"
     since: 1988-01-01
+    claim: land
+    piece: AZ-KARABAKH
+    rivals: true
     severity: 4.33
     delimited: false
     tension: 0.75
@@ -20,6 +23,7 @@ disputes:
     between: [TUR, ARM]
     over: "closed border"
     since: 1993-04-01
+    claim: border
     severity: 2.16
     delimited: true
     tension: 0.3
@@ -29,6 +33,7 @@ disputes:
     between: [RUS, GEO]
     over: "Abkhazia and South Ossetia"
     since: 1992-01-01
+    claim: land
     severity: 4.33
     delimited: false
     tension: 0.3
@@ -38,6 +43,7 @@ disputes:
     between: [RUS, MDA]
     over: "troops in Transnistria"
     since: 1992-01-01
+    claim: land
     severity: 1.08
     delimited: true
     tension: 0.3
@@ -48,17 +54,23 @@ disputes:
 
   crimea-donbas:
     between: [RUS, UKR]
-    over: "Crimea (2014), Donbas, four regions (2022)"
-    since: 2014-02-01
+    over: "Crimea, Sevastopol and the Kerch Strait"
+    since: 1992-05-21
+    claim: land
+    piece: UA-CRIMEA
     severity: 3.24
     delimited: true
-    tension: 0.4
-    source: "states.yaml disputes; dyads.yaml: 5 disputes with force begun 1992 to 2014"
+    tension: 0.3
+    source: >-
+      states.yaml disputes; dyads.yaml: 5 disputes with force begun 1992 to 2014; judgement: Russia's parliament declared the
+      transfer of Crimea void on 21 May 1992. The treaties of 1997 and 2003 left the Kerch Strait undivided, so by the rule they
+      did not end the quarrel; coded with hindsight
 
   belarus-ukraine:
     between: [BLR, UKR]
     over: "Russian use of its land"
     since: 2022-02-24
+    claim: border
     severity: 0.54
     delimited: true
     tension: 0.3
@@ -69,6 +81,7 @@ disputes:
     over: "undemarcated border, Vorukh, water"
     since: 1991-01-01
     until: 2025-03-13
+    claim: border
     severity: 1.62
     delimited: false
     tension: 0.3
@@ -79,6 +92,7 @@ disputes:
     over: "Fergana border, Kempir-Abad"
     since: 1991-01-01
     until: 2023-01-31
+    claim: border
     severity: 2.7
     delimited: false
     tension: 0.3
@@ -89,6 +103,7 @@ disputes:
     over: "mines, Rogun dam"
     since: 1998-01-01
     until: 2018-12-31
+    claim: border
     severity: 3.24
     delimited: false
     tension: 0.3
@@ -98,6 +113,7 @@ disputes:
     between: [AFG, TJK]
     over: "Taliban rule, refugees"
     since: 1996-01-01
+    claim: border
     severity: 1.62
     delimited: true
     tension: 0.3
@@ -109,6 +125,7 @@ disputes:
     between: [AZE, IRN]
     over: "Zangezur, Caspian"
     since: 2001-01-01
+    claim: border
     severity: 1.08
     delimited: true
     tension: 0.3
@@ -119,6 +136,7 @@ disputes:
     over: "Caspian field"
     since: 1994-01-01
     until: 2021-12-31
+    claim: border
     severity: 0.54
     delimited: false
     tension: 0.3
@@ -129,6 +147,7 @@ disputes:
     over: "border"
     since: 1992-01-01
     until: 2004-12-31
+    claim: border
     severity: 0.54
     delimited: false
     tension: 0.3
@@ -139,6 +158,7 @@ disputes:
     over: "border settled"
     since: 1992-01-01
     until: 1999-12-31
+    claim: border
     severity: 0.54
     delimited: false
     tension: 0.3
@@ -149,6 +169,7 @@ disputes:
     over: "border"
     since: 1991-01-01
     until: 2009-12-31
+    claim: border
     severity: 0.54
     delimited: false
     tension: 0.3
@@ -159,7 +180,80 @@ disputes:
     over: "Pamir border"
     since: 1991-01-01
     until: 2011-12-31
+    claim: border
     severity: 0.54
     delimited: false
     tension: 0.3
     source: "states.yaml disputes; dyads.yaml: 0 disputes with force begun 1992 to 2014"
+
+  kazakh-uzbek-border:
+    between: [KAZ, UZB]
+    over: "Bagys, Arnasai and the lead in Central Asia"
+    since: 1991-12-16
+    until: 2003-09-05
+    claim: border
+    rivals: true
+    severity: 0.54
+    delimited: false
+    tension: 0.4
+    source: >-
+      background; dyads.yaml: 0 disputes with force begun 1992 to 2014; judgement: a rivalry over territory from 1991 (Thompson,
+      Sakuwa and Suhas); the border treaties came into force in 2003
+
+  amur-islands:
+    between: [CHN, RUS]
+    over: "islands in the Amur and the Argun"
+    since: 1991-12-25
+    until: 2005-06-02
+    claim: border
+    severity: 2.7
+    delimited: false
+    tension: 0.3
+    source: "background; dyads.yaml: 4 disputes with force begun 1992 to 2014"
+
+  david-gareja:
+    between: [GEO, AZE]
+    over: "the monastery of David Gareja"
+    since: 1991-12-25
+    claim: border
+    severity: 0.54
+    delimited: false
+    tension: 0.3
+    source: "background; dyads.yaml: 0 disputes with force begun 1992 to 2014"
+
+  palanca:
+    between: [MDA, UKR]
+    over: "Palanca and the bank of the Danube"
+    since: 1991-12-25
+    until: 2001-11-18
+    claim: border
+    severity: 0.54
+    delimited: false
+    tension: 0.3
+    source: "background; dyads.yaml: 0 disputes with force begun 1992 to 2014"
+
+  termez-border:
+    between: [AFG, UZB]
+    over: "shelter for the Islamic Movement of Uzbekistan"
+    since: 1998-08-08
+    until: 2001-11-13
+    claim: border
+    severity: 2.16
+    delimited: false
+    tension: 0.3
+    first_initiates: true
+    source: "background; dyads.yaml: 3 disputes with force begun 1992 to 2014"
+
+  helmand:
+    between: [IRN, AFG]
+    over: "the water of the Helmand, and Taliban rule"
+    since: 1996-09-27
+    until: 2001-11-13
+    claim: border
+    rivals: true
+    severity: 5.95
+    delimited: false
+    tension: 0.4
+    source: >-
+      background; dyads.yaml: 10 disputes with force begun 1992 to 2014; judgement: a rivalry over territory from 1996 to 2001
+      (Thompson, Sakuwa and Suhas)

@@ -427,7 +427,7 @@ events:
     title: "Ashraf Ghani becomes president of Afghanistan after a disputed election"
     occurs: conditioned
     at: 2014-09-29
-    if: "on_course(AFG)"
+    if: "on_course(AFG) and regime(AFG) != 'party'"
     do:
       - leader: {state: AFG, stability: -0.02, born: 1949, name: Ashraf Ghani}
     source: "regimes.yaml AFG leaders; amounts are judgements"

@@ -108,7 +108,7 @@ events:
     title: "The Afghan parliament becomes an observer in the Parliamentary Assembly of the CSTO"
     in_article: false
     at: 2013-04-11
-    if: "in_force(CSTO) and not fired(taliban_2021) and fact(alliance)"
+    if: "in_force(CSTO) and regime(AFG) != 'party' and fact(alliance)"
     do:
       - shift: {affinity: [RUS, AFG], by: 0.02}
     source: >-

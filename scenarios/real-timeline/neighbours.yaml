@@ -706,19 +706,37 @@ pairs:
   ISR-AZE: {affinity: {1992: 0.10, 2010: 0.40}, source: "arms and oil"}
   ISR-DEU: {affinity: 0.5, source: "arms and aid"}
 
+# Coded by the rule of CODING.md, from background.
 disputes:
   kuril-islands:
-    {between: [JPN, RUS], over: {en: the Kuril Islands, ru: Курильские острова}, delimited: false, severity: 0.5, tension: 0.2}
+    {between: [JPN, RUS], over: {en: the Kuril Islands, ru: Курильские острова}, claim: land,
+     delimited: false, severity: 0.5, tension: 0.2}
   senkaku-islands:
-    {between: [CHN, JPN], over: {en: the Senkaku Islands, ru: острова Сенкаку}, delimited: false, severity: 0.5, rivals: true}
+    {between: [CHN, JPN], over: {en: the Senkaku Islands, ru: острова Сенкаку}, claim: border,
+     delimited: false, severity: 0.5, rivals: true}
   himalayan-border:
-    {between: [CHN, IND], over: {en: the Himalayan border, ru: граница в Гималаях}, delimited: false, severity: 2, rivals: true}
+    {between: [CHN, IND], over: {en: the Himalayan border, ru: граница в Гималаях}, claim: land,
+     delimited: false, severity: 2, rivals: true}
   kashmir:
-    {between: [PAK, IND], over: {en: Kashmir, ru: Кашмир}, delimited: false, severity: 4, tension: 0.6, rivals: true}
+    {between: [PAK, IND], over: {en: Kashmir, ru: Кашмир}, claim: land,
+     delimited: false, severity: 4, tension: 0.6, rivals: true}
   durand-line:
-    {between: [AFG, PAK], over: {en: the Durand Line, ru: линия Дюранда}, delimited: false, severity: 2, rivals: true}
+    {between: [AFG, PAK], over: {en: the Durand Line, ru: линия Дюранда}, claim: land,
+     delimited: false, severity: 2, rivals: true}
   golan-heights:
-    {between: [SYR, ISR], over: {en: the Golan Heights, ru: Голанские высоты}, delimited: false, severity: 2, rivals: true}
+    {between: [SYR, ISR], over: {en: the Golan Heights, ru: Голанские высоты}, claim: land,
+     delimited: false, severity: 2, rivals: true}
+  petseri:
+    {between: [EST, RUS], over: {en: Petseri and Ivangorod, ru: Печоры и Ивангород}, claim: land, since: 1991-12-25,
+     delimited: false, severity: 1.08}
+  abrene:
+    {between: [LVA, RUS], over: {en: Abrene, ru: Пыталово}, claim: land, since: 1992-01-22, until: 2007-12-18,
+     delimited: false, severity: 0.54}
+  snake-island:
+    {between: [ROU, UKR], over: {en: the waters around Snake Island, ru: воды у острова Змеиный}, claim: border,
+     since: 1991-12-25, until: 2009-02-03, severity: 0.54}
+  hatay:
+    {between: [SYR, TUR], over: {en: Hatay, ru: Хатай}, claim: land, severity: 2}
 
 organisations:
   UN:

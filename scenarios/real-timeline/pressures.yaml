@@ -627,7 +627,7 @@ events:
     narrative: "Russian forces gathered in Belarus"
     at: 2022-02-10
     if: >-
-      affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and fired(crimea_2014) and hardness(RUS) > -0.5 and turn(RUS) < 0.5
+      affinity(BLR, RUS) > 0.4 and disputed(RUS, UKR) and holds(RUS, UA-CRIMEA) and hardness(RUS) > -0.5 and turn(RUS) < 0.5
       and on_course(BLR) and active_military(RUS) > active_military(UKR) and not at_war(BLR, RUS) and loyalty(UKR) < 0.5
     do:
       - base: {base: belarus-staging, state: open}

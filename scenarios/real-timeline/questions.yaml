@@ -2,10 +2,10 @@
 # What every answer about this world addresses, gravest first.
 
 questions:
-  invasion: {title: "Russia invades Ukraine", expression: "fired(ukraine_2022)"}
-  crimea: {title: "Russia seizes Crimea", expression: "fired(crimea_2014)"}
-  georgia: {title: "The war over South Ossetia comes", expression: "fired(georgia_war_2008)"}
-  karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "outcome(karabakh_2023) == 'territory_lost'"}
+  invasion: {title: "Russia invades Ukraine", expression: "invaders(RUS, UKR) >= 100000"}
+  crimea: {title: "Russia seizes Crimea", expression: "holds(RUS, UA-CRIMEA)"}
+  georgia: {title: "Russia and Georgia go to war", expression: "invaders(RUS, GEO) + invaders(GEO, RUS) > 0"}
+  karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "holds(AZE, AZ-KARABAKH)"}
   january: {title: "The CSTO grants Kazakhstan troops", expression: "granted(kazakhstan_2022, CSTO) >= 'peacekeepers'"}
   armenia: {title: "Armenia stays an active ally", expression: "status(ARM, CSTO) == 'member'"}
   alliance: {title: "The CSTO lasts", expression: "in_force(CSTO) and count(members(CSTO), status(it, CSTO) == 'member') >= 3"}

@@ -24,7 +24,9 @@ def crises_of(event: EventEntry) -> Iterator[tuple[KeyPath, CrisisEffect]]:
             yield ("do", place, effect.key()), body.as_crisis() if isinstance(body, War) else body
 
 
-def obstacle_of_state(scenario: Scenario, crisis: CrisisEffect, first: date, last: date, garrisoned: float = 0.0) -> str | None:
+def obstacle_of_state(
+    scenario: Scenario, event: str, crisis: CrisisEffect, first: date, last: date, garrisoned: float = 0.0
+) -> str | None:
     """Return why a state cannot make this attack between two days (`sim.rules.world.queries.can_attack`), or None.
 
     `garrisoned` is the most troops that it can command in garrisons.
@@ -38,7 +40,9 @@ def obstacle_of_state(scenario: Scenario, crisis: CrisisEffect, first: date, las
     if all(value_on(army, day) <= 0 for day in days) and garrisoned <= 0:
         return f"{name} has no army"
     is_war = crisis.kind == "aggression" or bounds_of(crisis.intensity)[1] >= highest_value(scenario, "clash_to_war")
-    if is_war and state.troops_at_home is not None and state.troops_at_home <= first:
+    script = scenario.reference.script if scenario.reference is not None and scenario.history == "living" else None
+    is_above_law = crisis.kind == "aggression" and script is not None and event not in script
+    if is_war and not is_above_law and state.troops_at_home is not None and state.troops_at_home <= first:
         return f"{name} keeps its troops at home from {state.troops_at_home}, and this is a war"
     return None
 

@@ -15,6 +15,10 @@ from sim.scenario.validation.risks import risk_of
 
 WORD = re.compile(r"[\w-]+")
 DEEDS = (opcodes.CRISIS, opcodes.LEADER, opcodes.LEADER_EXIT, opcodes.CHARACTER, opcodes.LEAVE, opcodes.FREEZE, opcodes.MERGE)
+CHANGES_OF_HOLDINGS = (
+    opcodes.JOIN, opcodes.SUSPEND, opcodes.RESUME, opcodes.SET_BASE, opcodes.SEND_TROOPS, opcodes.RECALL_TROOPS, opcodes.SPLIT,
+)  # fmt: skip
+"""The further effects that can change what others hold or fear. A reference before `history.WITH_FRIENDS` does not list them."""
 
 
 def _effects(steps: list[Instruction], line: int) -> Iterator[Instruction]:
@@ -41,16 +45,20 @@ def changes_of(setting: Setting, names: Names) -> dict[str, RecordedChangeEntry]
     return changes
 
 
-def _is_deed(step: Instruction) -> bool:
-    is_lasting = opcodes.SHIFT <= step.op <= opcodes.SET and (step.y > 0.0 or step.c == opcodes.ORIENTATION)
-    return is_lasting or step.op in DEEDS
+def _is_deed(step: Instruction, version: int) -> bool:
+    is_quantity = opcodes.SHIFT <= step.op <= opcodes.SET
+    if step.op in DEEDS or (is_quantity and (step.y > 0.0 or step.c == opcodes.ORIENTATION)):
+        return True
+    is_army = is_quantity and step.c == opcodes.ACTIVE_MILITARY
+    return version >= history.WITH_FRIENDS and (is_army or step.op in CHANGES_OF_HOLDINGS)
 
 
-def deeds_of(setting: Setting, names: Names) -> list[str]:
+def deeds_of(setting: Setting, names: Names, version: int = history.REFERENCE_VERSION) -> list[str]:
     """Return the events to which others would react if they were an author's change. A card states its own consequences."""
     steps = [Instruction(*row) for row in setting.instructions.tolist()]
     lines = zip(names.events, setting.script["effects"].tolist(), strict=False)
-    return [name for name, line in lines if not name.startswith(PREFIX) and any(map(_is_deed, _effects(steps, line)))]
+    own = ((name, line) for name, line in lines if not name.startswith(PREFIX))
+    return [name for name, line in own if any(_is_deed(step, version) for step in _effects(steps, line))]
 
 
 def sequels_of(scenario: Scenario) -> dict[str, str]:

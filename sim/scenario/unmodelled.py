@@ -5,10 +5,7 @@ import re
 from sim.rules.vocab.history import CHARACTERS
 
 NUCLEAR = re.compile(r"nuclear|nuke|atomic|warhead|(?<![a-z])(?:wmds?|icbms?)(?![a-z])|(?:the|has|a|h)[-_ ]bomb$|^bomb$", re.I)
-NO_DETERRENCE = (
-    "the model has no nuclear deterrence, not even for a `great_power`; "
-    "to make a state harder to attack, raise its `active_military` or let it `join` an alliance"
-)
+AS_GREAT_POWER = "a nuclear power is a `great_power`, which deters war against it; nuclear war itself is not modelled"
 DIRECTIONS = ("hardness", "turn", "loyalty")
 """The functions by which a condition reads a character."""
 CHARACTER_WORDS = f"{', '.join(CHARACTERS[1:-1])} or {CHARACTERS[-1]}"
@@ -16,7 +13,7 @@ CHARACTER_WORDS = f"{', '.join(CHARACTERS[1:-1])} or {CHARACTERS[-1]}"
 
 def remedy_for_nuclear(word: object) -> str | None:
     """Return the remedy for an unknown word that is about nuclear weapons, or None for any other."""
-    return NO_DETERRENCE if NUCLEAR.search(str(word)) else None
+    return AS_GREAT_POWER if NUCLEAR.search(str(word)) else None
 
 
 def remedy_for_character(key: str, holder: object, state: object = None) -> str | None:

@@ -3,7 +3,7 @@
 from typing import Any, NamedTuple
 
 from assets.recipe.coding.coded import Coded
-from assets.recipe.coding.dates import years_of
+from assets.recipe.coding.dates import first_day, last_day, years_of
 from assets.recipe.coding.dispute_matching import Dispute, Pair
 from assets.recipe.coding.pairs import open_disputes
 from assets.recipe.coding.record import CodingSources
@@ -15,21 +15,36 @@ class Declared(NamedTuple):
     dispute: Dispute
     severity: float
     tension: float
+    are_rivals: bool
     source: str
 
 
 def declared(record: CodingSources) -> list[Declared]:
     """Return every listed dispute over territory or passage."""
-    return [_declared(record, dispute) for dispute in record.disputes if dispute.kind != "policy"]
+    listed = [_from_its_origin(dispute) for dispute in record.disputes if dispute.kind != "policy"]
+    quiet = [
+        Dispute(
+            one["id"], tuple(one["between"]), "border", one["over"], first_day(one["since"]), last_day(one.get("until")),
+            {"delimited": False, "is_quiet": True} | one,
+        )
+        for one in record.rule["disputes"]["quiet"]
+    ]  # fmt: skip
+    return [_declared(record, dispute) for dispute in (*listed, *quiet)]
+
+
+def _from_its_origin(dispute: Dispute) -> Dispute:
+    """Return a dispute from the day on which it arose, where the record dates it by its war."""
+    origin = dispute.listed.get("arose")
+    return dispute._replace(since=first_day(origin["day"]), over=origin["over"]) if origin else dispute
 
 
 def _declared(record: CodingSources, dispute: Dispute) -> Declared:
     """Return a dispute with its severity and tension."""
     onsets = record.dyad(dispute.between)["mid_1992_2014"].get("use_of_force_onsets", 0)
-    source = f"states.yaml disputes; dyads.yaml: {onsets} disputes with force begun 1992 to 2014"
+    source = f"{'background' if 'is_quiet' in dispute.listed else 'states.yaml disputes'}; dyads.yaml: {onsets} disputes with force begun 1992 to 2014"
     if "why" in dispute.listed:
         source += f"; judgement: {dispute.listed['why']}"
-    return Declared(dispute, severity(record, onsets), tension(record, dispute), source)
+    return Declared(dispute, severity(record, onsets), tension(record, dispute), begins_in_rivalry(record, dispute), source)
 
 
 def severity(record: CodingSources, onsets: int) -> float:
@@ -51,11 +66,15 @@ def tension(record: CodingSources, dispute: Dispute) -> float:
     total = rule["tension"]
     if fought_in_1992(record, dispute.between):
         total += rule["tension_fighting"]
-    start = max(dispute.since, record.beginning).year
-    rivalries = record.dyad(dispute.between).get("rivalry", [])
-    if any(start in years_of([rivalry["years"]]) for rivalry in rivalries):
+    if begins_in_rivalry(record, dispute):
         total += rule["tension_rivalry"]
     return round(total, 2)
+
+
+def begins_in_rivalry(record: CodingSources, dispute: Dispute) -> bool:
+    """True when the two are strategic rivals in the dispute's first year. A later rivalry may be the result of its war."""
+    start = max(dispute.since, record.beginning).year
+    return any(start in years_of([rivalry["years"]]) for rivalry in record.dyad(dispute.between).get("rivalry", []))
 
 
 def fought_in_1992(record: CodingSources, pair: Pair) -> bool:

@@ -143,6 +143,9 @@ def _dispute(entry: Declared) -> list[str]:
     if dispute.until != date.max:
         lines.append(f"    until: {dispute.until.isoformat()}")
     lines += [
+        f"    claim: {'land' if dispute.kind == 'contested' else 'border'}",
+        *([f"    piece: {listed['piece']}"] if "piece" in listed else []),
+        *(["    rivals: true"] if entry.are_rivals else []),
         f"    severity: {entry.severity:g}",
         f"    delimited: {str(listed['delimited']).lower()}",
         f"    tension: {entry.tension:g}",

@@ -154,7 +154,8 @@ def trace_event(start: Start, name: str, seed: int) -> EventTrace:
         if heard is not None:
             heard.listen(run, written)
         if run.space.world.events["fell_away"][place] > had_fallen:
-            is_barred = not call(has_its_crisis, run.space.world, start.setting, int(start.setting.script["effects"][place]))
+            effects = int(start.setting.script["effects"][place])
+            is_barred = not call(has_its_crisis, run.space.world, start.setting, effects, place)
             obstacle = _why_dropped(run, place)
         counts = run.space.world.events["fired"]
         if counts[place] > was:

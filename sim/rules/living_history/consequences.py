@@ -132,10 +132,10 @@ def log_alienation(world: WorldRows, setting: SettingRows, state: int, organisat
 
 @rule
 def note_move(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> None:
-    """Let others answer a change of membership by a government with a character. Without one, it stands for the record's own."""
+    """Let others answer a change of membership by a state that has left its course. On course, it is the record's own."""
     if row.kind == kinds.E_NOTICE or row.kind == kinds.E_NOT_RENEWED or row.kind == kinds.E_SUSPENDED:
         log_alienation(world, setting, row.who, row.organisation)
-    if world.governments[row.who].character != history.NO_CHARACTER:
+    if world.governments[row.who].on_course == 0:
         watch_seat(world, setting, row.who, row.organisation, before=row.subject)
 
 

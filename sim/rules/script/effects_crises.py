@@ -26,7 +26,7 @@ from sim.rules.script.opcodes import (
     SPLIT,
     YES_OR_NO,
 )
-from sim.rules.vocab import kinds
+from sim.rules.vocab import history, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import share
 from sim.rules.vocab.calendar import NEVER
@@ -35,6 +35,7 @@ from sim.rules.world.forces import order_home
 from sim.rules.world.pools import end_crisis, open_crisis, open_decision, open_proposal
 from sim.rules.world.queries import can_attack, in_force, rebels_govern
 from sim.rules.world.rng import L_CODING, derive_key, random_uniform
+from sim.rules.world.row_types import SettingRows
 
 
 @rule
@@ -72,7 +73,14 @@ def is_gone(world, actor):
 
 
 @rule
-def can_begin(world, setting, line):
+def is_above_law(setting: SettingRows, kind: int, event: int) -> bool:
+    """Return True for a war that an author has added to a record. It outranks a recorded law that keeps troops at home."""
+    is_added = event >= 0 and setting.recorded[event].is_added == 1
+    return kind == kinds.AGGRESSION and is_added and setting.history[0].mode != history.SCRIPTED
+
+
+@rule
+def can_begin(world, setting, line, event):
     """Return False if a party to a scripted crisis does not exist, cannot make such an attack, or already governs."""
     step = setting.instructions[line]
     if world.states[step.b].present == 0 or (step.c >= 0 and world.states[step.c].present == 0):
@@ -83,11 +91,14 @@ def can_begin(world, setting, line):
     actor = setting.grounds[ground].actor if ground >= 0 else -1
     if actor >= 0:
         return not is_gone(world, actor)  # its sponsor sends no troops
-    return can_attack(world, setting, step.c, step.a, step.x) and not rebels_govern(world, step.b, step.c, step.a)
+    kind, intensity = (
+        (kinds.BORDER_CLASH, 0.0) if is_above_law(setting, step.a, event) else (step.a, step.x)
+    )  # needs only an army
+    return can_attack(world, setting, step.c, kind, intensity) and not rebels_govern(world, step.b, step.c, step.a)
 
 
 @rule
-def has_its_crisis(world, setting, first):
+def has_its_crisis(world, setting, first, event):
     """Return False if the effects contain crises and none of them can begin today.
 
     Crises that follow an `appear` or `split` effect cannot be checked in advance and are assumed to be possible. One with
@@ -96,7 +107,7 @@ def has_its_crisis(world, setting, first):
     line, is_barred = first, False
     while line < setting.instructions.shape[0] and setting.instructions[line].op != END:
         step = setting.instructions[line]
-        if step.op == APPEAR or step.op == SPLIT or (step.op == CRISIS and can_begin(world, setting, line)):
+        if step.op == APPEAR or step.op == SPLIT or (step.op == CRISIS and can_begin(world, setting, line, event)):
             return True
         is_barred = is_barred or step.op == CRISIS
         line += 1 + (step.c if step.op == CHOICE else step.b if step.op == ONLY_IF else 0)
@@ -107,8 +118,10 @@ def has_its_crisis(world, setting, first):
 def begin_crisis(world, setting, line, event):
     """Apply `crisis`: open an exogenous crisis, if it can begin."""
     step, more = setting.instructions[line], setting.instructions[line + 1]
-    if not can_begin(world, setting, line):
+    if not can_begin(world, setting, line, event):
         return
+    if step.c >= 0 and is_above_law(setting, step.a, event) and world.states[step.c].at_home_since <= world.now[0].day:
+        world.states[step.c].at_home_since = 0
     number = setting.script[event].number if event >= 0 else world.states[step.b].number
     intensity = step.x
     if world.now[0].uncertain & 1 == 1:

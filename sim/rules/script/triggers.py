@@ -290,7 +290,7 @@ def consider(world, setting, number):
         event.fell_away = 1
         return
     is_possible = truth(world, setting, entry.requires) and (
-        entry.is_crisis == 0 or has_its_crisis(world, setting, entry.effects)
+        entry.is_crisis == 0 or has_its_crisis(world, setting, entry.effects, number)
     )
     if is_possible and event.averted == 0 and (entry.decided == 0 or is_decided_upon(world, setting, number)):
         event.last_day = world.now[0].day

@@ -1023,11 +1023,11 @@ E_OUTVOTED_LEAVING = event(
 )
 E_LEFT_FORCE = event(
     "left force", "forces",
-    "{who} takes its troops out of {whom}, as it has left {organisation|the alliance}",
+    "{who} leaves the force in {whom}, as it has left {organisation|the alliance}",
 )
 E_SEPARATE_PEACE = event(
     "separate peace", "forces",
-    "{who} takes its troops out of {whom}, as it has made peace with the enemy",
+    "{who} leaves the war in {whom}, as it has made peace with the enemy",
 )
 E_END_OPENED_BY_GOVERNMENT = event(
     "end opened by a government", "crises",

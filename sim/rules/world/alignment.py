@@ -51,11 +51,11 @@ def turn_from(world: WorldRows, setting: SettingRows, state: int, patron: int) -
 
 @rule
 def sides_with_rival(world: WorldRows, setting: SettingRows, state: int, patron: int) -> bool:
-    """Return whether a state stands a full turn beyond the middle, towards a patron's rival; False if `patron` is none."""
+    """Return whether a state stands noticeably nearer to a patron's rival than to the patron; False if `patron` is none."""
     side = lean(world, setting, state) * (1.0 if patron == setting.history[0].first_patron else -1.0)
     return (
         is_patron(setting, patron)
-        and side >= setting.parameters[0].full_turn
+        and side > setting.parameters[0].usual_drift
         and not allied(world, patron, rival_of(setting, patron))
     )
 

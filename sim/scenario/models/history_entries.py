@@ -121,7 +121,7 @@ class ReferenceEntry(Strict):
     )
     script: list[Identifier] | None = Field(
         None,
-        description="its own events that open a crisis, change a leader, shift for good, end or freeze a seat, or merge a state",
+        description="its own events that open a crisis, shift for good, or change a leader, a seat, a base, an army or a state",
     )
     events: dict[Identifier, Share] = Field(default_factory=dict, description="the chance of each conditioned event's risk")
     balances: dict[Identifier, BalanceEntry] = Field(

@@ -380,7 +380,10 @@ def replay_until(
     occasions = with_state_ids(occasions, start.scenario)
     report([*unknown_state_diagnostics(occasions, start.scenario, is_scored=False)])
     past = HistoryReplay(start, occasions, diverges)
+    crises = int(past.space.world.now["crises_mode"][0])
+    past.space.world.now["crises_mode"] = kinds.SCRIPTED  # the past is the record's, whatever crises are to follow it
     past.live_to(day.toordinal())
+    past.space.world.now["crises_mode"] = crises
     begin_counts(past.space.world, start.setting)
     digest = hashlib.sha256(f"{start.digest} {past.space.digest()}".encode()).hexdigest()
     return replace(start, space=past.space, digest=digest), past  # type: ignore[type-var]

@@ -120,7 +120,8 @@ def _fill_added(setting: Setting, scenario: Scenario, names: Names) -> None:
         own = scenario.reference.script  # a reference of an earlier release does not say
     else:
         own = None if scenario.history == "living" else []
-    for name in set(deeds_of(setting, names)).difference(own) if own is not None else ():
+    version = history.REFERENCE_VERSION if scenario.reference is None else scenario.reference.version
+    for name in set(deeds_of(setting, names, version)).difference(own) if own is not None else ():
         setting.recorded["is_added"][names.event(name)] = 1
 
 

@@ -81,6 +81,9 @@ def check_disputes(review: ValidationContext) -> None:
             review.error("self-dispute", ("disputes", name, "between"), f"{first} cannot have a dispute with itself")
             continue
         check_period(review, ("disputes", name), dispute.since, dispute.until)
+        if dispute.piece is not None and dispute.piece not in review.scenario.map.pieces:  # a variant may have replaced the map
+            remedy = did_you_mean(dispute.piece, review.scenario.map.pieces) or "declare it under `map.pieces`"
+            review.warn("unknown-piece", ("disputes", name, "piece"), f"there is no piece {quote(dispute.piece)} to win", remedy)
         for earlier in list(disputes)[:index]:
             other = disputes[earlier]
             if set(other.between) == {first, second} and _overlap(dispute.since, dispute.until, other.since, other.until):

@@ -40,7 +40,7 @@ def _cause(start: Start, name: str) -> str:
     if crises and start.space.world.now["crises_mode"][0] == kinds.DRAWN:
         return "--crises drawn leaves out written crises. Use --crises both"
     for crisis in crises:
-        if obstacle := obstacle_of_state(scenario, crisis, event.at or scenario.first_day, event.at or scenario.span.last):
+        if obstacle := obstacle_of_state(scenario, name, crisis, event.at or scenario.first_day, event.at or scenario.span.last):
             return f"{obstacle}. Choose another attacker or day, or change that under states.{attacker_of(scenario, crisis)}"
     if event.after:
         return f"{event.after}, which it follows, does not happen, or its `if` does not hold. Look at that event first"

@@ -6,19 +6,15 @@ from sim.experiments.batch.measures import in_language
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.base import EffectBody
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
-from sim.scenario.models.effects.seats import Join, Leave
 from sim.scenario.models.effects.states import Merge
 from sim.scenario.models.effects.world import FormUnit
 from sim.scenario.models.schema import Scenario
 from sim.utils.language.messages import translatable
 
-NUCLEAR = "nuclear"
-"""The limit that leaves nothing of a question, and so leads the answer."""
 OF_A_RULER = ("ruler", "heir")
 """The limits that lead unless something grave differs. The others lead only if nothing does."""
 LIMITS = translatable({
-    NUCLEAR: "It has no nuclear deterrence: being a great power only makes a state readier to use force.",
-    "alliance": "No rule lets a rival answer a change in the members of {name}, which acts only when one of them appeals.",
+    "deterrent": "A great power deters war by an assumed amount. Nuclear war, and the cost of the weapons, are not modelled.",
     "patron": "{name} is no patron in the model, so it neither courts nor protects a state that turns to it.",
     "economy": "The model has no prices or trade, so a change of GDP does not spread to other economies.",
     "absorbed": "The model does not ask whether the people of {name} consent, and they cannot rise on their own.",
@@ -34,7 +30,7 @@ def limits_of(scenario: Scenario, events: Collection[str]) -> list[dict[str, str
     """Return each limit that the effects of some events meet: its `code`, and the `id` and English `name` that it is about."""
     own = (scenario.events[name] for name in sorted(events) if name in scenario.events and _is_new(scenario, name))
     found = dict(limit for event in own for body in bodies(event.do) for limit in _limits(scenario, body))
-    parties = scenario.states | scenario.organisations
+    parties = scenario.states
     return [
         {"code": code, "id": found[code], "name": in_language(parties[found[code]].name) if found[code] in parties else ""}
         for code in LIMITS
@@ -49,11 +45,7 @@ def _is_new(scenario: Scenario, name: str) -> bool:
 
 
 def _limits(scenario: Scenario, body: EffectBody) -> Iterator[tuple[str, str]]:
-    if isinstance(body, Join | Leave):
-        group = scenario.organisations.get(body.organisation)
-        if group is not None and group.kind == "alliance" and body.organisation != scenario.focus:
-            yield "alliance", body.organisation
-    elif isinstance(body, Merge):
+    if isinstance(body, Merge):
         yield "absorbed", body.state
     elif isinstance(body, Leader) and not body.character and body.regime not in ("democracy", "military"):
         yield "ruler", body.state
@@ -62,7 +54,7 @@ def _limits(scenario: Scenario, body: EffectBody) -> Iterator[tuple[str, str]]:
     elif isinstance(body, FormUnit):
         yield "units", ""
     elif getattr(body, "great_power", None):
-        yield NUCLEAR, ""
+        yield "deterrent", ""
     elif getattr(body, "gdp", None):
         yield "economy", ""
     elif (pair := getattr(body, "affinity", None)) and scenario.patrons and {*scenario.patrons}.isdisjoint(pair):

@@ -7,10 +7,9 @@ from typing import Any
 from sim.experiments.batch.answers.parts import Change, Moment, Reaction, Side
 from sim.experiments.batch.answers.questions import as_sentences, in_sentence
 from sim.experiments.comparison.findings import Findings
-from sim.experiments.comparison.milestones import EVENT
 from sim.experiments.comparison.outcomes import NOTABLE, Outcome
-from sim.experiments.comparison.story.histories import NEARLY_ALWAYS, Histories
-from sim.experiments.comparison.story.limits import LIMITS, NUCLEAR, OF_A_RULER
+from sim.experiments.comparison.story.histories import Histories
+from sim.experiments.comparison.story.limits import LIMITS, OF_A_RULER
 from sim.experiments.comparison.story.news import WORTH_A_HEADLINE, exodus, ranked_news, what_lasts, what_stays
 from sim.experiments.comparison.story.questions import compared_questions
 from sim.experiments.comparison.story.wording import Wording
@@ -26,11 +25,7 @@ UNREAD = 0.1
 HEADLINE = 150
 """The characters up to which a headline takes a second finding."""
 NUCLEAR_WAR = Message("Two nuclear powers fight {how}, but nuclear war is not modelled.", context="answer")
-NOT_REPLACED = Message(
-    "The model seldom invents a war in place of a recorded one, so this does not show a lasting peace.",
-    context="answer",
-)
-KEPT, AS_BEFORE, NEVER = translatable(("Kept from the record, by default:", "About as before:", "In no run:"), context="answer")
+AS_BEFORE, NEVER = translatable(("About as before:", "In no run:"), context="answer")
 RISING = kinds.EVENT_KINDS[kinds.E_RISK_CAUSE]
 OFTEN = 0.1
 MOST_REACTIONS, MOST_LIMITS = 4, 2
@@ -59,6 +54,7 @@ class Story:
         self._news = ranked_news(self.histories, self.events, self.questions)
         self.has_news = bool(self._news)
         touched, self._limits = findings.explained.get("touched"), findings.explained.get("limits", [])
+        self._limits = [one for one in self._limits if one["code"] in LIMITS]  # stored results may name one that is gone
         is_measured = any(
             (one.is_measure or one.name.startswith("ending_")) and one.is_clear and one.size >= NOTABLE
             for one in findings.outcomes
@@ -66,7 +62,7 @@ class Story:
         is_idle = touched is not None and touched < UNREAD and not (self.has_news or is_measured)
         self.is_unread = is_idle and bool(findings.explained["changes"]) and not any(one.is_clear for one in findings.asked)
         is_quiet = not self._news or self._news[0][0] < WORTH_A_HEADLINE
-        leading = [one for one in self._limits if one["code"] == NUCLEAR or (is_quiet and one["code"] in OF_A_RULER)]
+        leading = [one for one in self._limits if is_quiet and one["code"] in OF_A_RULER]
         leading = leading or ([] if self._news or self.is_unread else self._limits)
         self._leading_limit = leading[0] if leading and not self.is_unread else None
         self.is_declined = self.is_unread or bool(leading)
@@ -155,15 +151,8 @@ class Story:
         if self.is_declined:  # a figure would be quoted as a finding
             listed = ", ".join(in_sentence(one.outcome.title) for one in inherited)
             return listed and translate("Left open: {listed}.", self.language, context="answer", listed=listed)
-        wars, never = {*self.after.get("variant", {}).get("wars", ())}, translate(NEVER, self.language)
-        steady = [one for one in inherited if not one.moves]
-        kept = [one for one in steady if one.about & wars and one.share >= NEARLY_ALWAYS]
-        parts = ((KEPT, kept), (AS_BEFORE, [one for one in steady if one not in kept]))
-        sentences = (
-            as_sentences([(one.outcome.title, one.share) for one in own], translate(opening, self.language), never)
-            for opening, own in parts
-        )
-        return " ".join(filter(None, sentences))
+        steady = [(one.outcome.title, one.share) for one in inherited if not one.moves]
+        return as_sentences(steady, translate(AS_BEFORE, self.language), translate(NEVER, self.language))
 
     def reactions(self) -> Iterator[Reaction]:
         """Yield the usual reactions to what the change brings, the commonest first."""
@@ -179,11 +168,6 @@ class Story:
         """Return the limits of the model that bear on this change, apart from one that is in the headline."""
         limits = [self._limit(one) for one in self._limits if one is not self._leading_limit]
         limits += filter(None, [self._nuclear_war(0.0)] * (self._nuclear_war(0.0) not in headline))
-        wars = self.after.get("variant", {}).get("wars", ())
-        gone = (one for one in self.moments() if one.kind == "gone" and one.name.startswith(EVENT))
-        has_ceasefire = any(one["code"] == "ceasefire" for one in self.findings.explained.get("aftermath", ()))
-        if (has_ceasefire and not self.is_declined) or any(one.about[0] in wars for one in gone):
-            limits.append(translate(NOT_REPLACED, self.language))
         return limits[:MOST_LIMITS]
 
     def _nuclear_war(self, least: float) -> str:
@@ -198,6 +182,5 @@ class Story:
         )
 
     def _limit(self, limit: Data) -> str:
-        name = self.wording.text("organisations" if limit["code"] == "alliance" else "states", limit["id"], limit["name"])
-        is_short_form = limit["code"] == "alliance" and limit["id"].isupper() and self.language == ENGLISH
-        return sentence_case(translate(LIMITS[limit["code"]], self.language, name=limit["id"] if is_short_form else name))
+        name = self.wording.text("states", limit["id"], limit["name"])
+        return sentence_case(translate(LIMITS[limit["code"]], self.language, name=name))

@@ -30,19 +30,19 @@ def crises_that_cannot_begin(view: LintContext) -> None:
         for path, crisis in crises_of(event):
             first = reach.earliest(name)
             days = (first, event.at or scenario.span.last)
-            reason = _of_a_group(view, crisis, *days) if crisis.by in scenario.actors else _of_a_state(view, crisis, *days)
+            reason = _of_a_group(view, crisis, *days) if crisis.by in scenario.actors else _of_a_state(view, name, crisis, *days)
             if reason is not None:
                 message = f"this crisis cannot begin: {reason}"
-                hint = "if none of an event's crises can begin, the event is skipped with all its effects"
+                hint = "choose another attacker or day, or change its entry; an event none of whose crises can begin is skipped"
                 view.tell("crisis-cannot-begin", ("events", name, *path), message, hint, confidence=LIKELY, at_key=True)
 
 
-def _of_a_state(view: LintContext, crisis: CrisisEffect, first: date, last: date) -> str | None:
+def _of_a_state(view: LintContext, event: str, crisis: CrisisEffect, first: date, last: date) -> str | None:
     """Return why a state cannot make this attack between two days (`sim.rules.world.queries.can_attack`), or None."""
     name = attacker_of(view.scenario, crisis)
     if name is None or view.may_change("active_military", name) or view.may_change("troops_at_home", name):
         return None
-    return obstacle_of_state(view.scenario, crisis, first, last, most_garrisoned(view, name))
+    return obstacle_of_state(view.scenario, event, crisis, first, last, most_garrisoned(view, name))
 
 
 def most_garrisoned(view: LintContext, state: str) -> float:
