@@ -109,11 +109,14 @@ def scenario_questions(scenario: Scenario) -> list[MeasureSpec]:
     found = []
     for place, reading in enumerate(readings_of(scenario)):
         if reading.is_question:
-            name, words_used = str(reading.path[1]), words_in(reading.text)
+            name = str(reading.path[1])
+            recorded_by = scenario.questions[name].recorded_by
+            words_used = words_in(reading.text) | {recorded_by or ""}
             about = sorted(words_used & {*scenario.states, *scenario.organisations, *scenario.events})
             events = [scenario.events[one] for one in about if one in scenario.events]
             days = [one.at.isoformat() for one in events if one.at]
-            states = [one for one in about if one in scenario.states] + [one.crisis.target for one in events if one.crisis]
+            named, targets = [one for one in about if one in scenario.states], [one.crisis.target for one in events if one.crisis]
+            states = targets + named if recorded_by else named + targets
             notes = {"about": about, "date": max(days) if days and len(days) == len(events) else "", "state": [*states, ""][0]}
             title = in_language(scenario.questions[name].title) + scenario.questions[name].time_note(scenario.span.last)
             found.append(MeasureSpec(name, place, "share", "share", title, False, is_question=True, notes=notes))

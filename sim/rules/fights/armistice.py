@@ -11,7 +11,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import clamp, log, ratio, share
 from sim.rules.vocab.calendar import WEEK
-from sim.rules.world.alignment import lean, turn_from
+from sim.rules.world.alignment import forget_turn
 from sim.rules.world.crises.origin import is_in_record
 from sim.rules.world.disputes import dispute_between
 from sim.rules.world.military.at_hand import might_of, stands_by
@@ -88,8 +88,8 @@ def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side:
     state.demobilising = max(state.demobilising, state.engaged - engaged_before)
     if contest.outcome != words.GOVERNMENT_FALLEN and not has_installed(world, enemy.state, own.state):
         post_guards(world, own.state, enemy.state, guards_needed(world, setting, theatre, side))
-    if is_free and turn_from(world, setting, own.state, enemy.state) > 0.0:  # the patron has had its war over this turn
-        world.governments[own.state].usual_lean = lean(world, setting, own.state)
+    if is_free:
+        forget_turn(world, setting, own.state, enemy.state)
     if side == words.CHALLENGER and contest.ends == words.RUNNING:
         state.stability = share(state.stability - p.mark_lost * defeat * contest.level)
         oust(world, setting, theatre, side, p.mark_ousted * defeat * contest.level)

@@ -9,7 +9,7 @@ from sim.rules.living_history.new_governments import note_leader, note_scripted_
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
 from sim.rules.vocab.calendar import year_of
-from sim.rules.world.alignment import decline, lean, turn_from
+from sim.rules.world.alignment import decline, forget_turn, turn_from
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.expeditions import is_scripted_expedition
 from sim.rules.world.crises.origin import has_written_successor, is_in_record
@@ -32,8 +32,8 @@ def estrange_by_war(world: WorldRows, setting: SettingRows, attacker: int, targe
     friendship = max(0.0, world.pairs[target, attacker].affinity)  # friends have further to fall
     loss = setting.parameters[0].war_lasting_affinity * intensity * (1.0 + friendship)
     shift_without_turning(world, setting, target, attacker, -loss)
-    if is_new and turn_from(world, setting, target, attacker) > 0.0:  # the patron has answered this turn
-        world.governments[target].usual_lean = lean(world, setting, target)
+    if is_new:
+        forget_turn(world, setting, target, attacker)
 
 
 @rule
@@ -112,7 +112,12 @@ def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> N
             lose_office(world, row.who, history.BY_COUP)
             install_leader(world, row.who, event=-1, how=kinds.DEPOSED, backer=-1, stability=0.0)
     if crisis >= 0 and world.crises[crisis].aggressor >= 0 and is_attack(world.crises[crisis].kind):
-        note_ending(world, world.crises[crisis], row.detail)
+        record = world.crises[crisis]
+        note_ending(world, record, row.detail)
+        is_decided = world.feuds[record.aggressor, record.target].ended_by == history.AFTER_DEFEAT
+        if is_decided and setting.history[0].version >= history.WITH_FRIENDS:
+            forget_turn(world, setting, record.target, record.aggressor)
+            forget_turn(world, setting, record.aggressor, record.target)
 
 
 @rule

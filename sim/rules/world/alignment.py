@@ -50,6 +50,13 @@ def turn_from(world: WorldRows, setting: SettingRows, state: int, patron: int) -
 
 
 @rule
+def forget_turn(world: WorldRows, setting: SettingRows, state: int, patron: int) -> None:
+    """Let a patron that has had its war over a state's turn take the state as it now stands, or each war would cause the next."""
+    if turn_from(world, setting, state, patron) > 0.0:
+        world.governments[state].usual_lean = lean(world, setting, state)
+
+
+@rule
 def sides_with_rival(world: WorldRows, setting: SettingRows, state: int, patron: int) -> bool:
     """Return whether a state stands noticeably nearer to a patron's rival than to the patron; False if `patron` is none."""
     side = lean(world, setting, state) * (1.0 if patron == setting.history[0].first_patron else -1.0)

@@ -129,6 +129,9 @@ class QuestionEntry(Strict):
         description="when it must hold: `end` (the last day), `ever` (any day), `always` (every day) or a date. The default is "
         "`end`, but `ever` for a condition that needs a war, a crisis or troops, unless the title speaks of the end",
     )
+    recorded_by: Identifier | None = Field(
+        None, description="the event that makes it true in the record, so that an answer does not tell the two as separate news"
+    )
 
     def speaks_of_end(self, last: date) -> bool:
         """Return whether the title says that it is about the day `last`, on which runs end."""

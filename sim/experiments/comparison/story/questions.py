@@ -54,6 +54,11 @@ class Question(NamedTuple):
         """Return whether an event is the same fact: it has the question's subject, and differs about as much."""
         return not moment.shift and moment.about[0] in self.about and abs(moment.size - self.outcome.size) <= 2 * NOTABLE
 
+    def is_made_up_for(self, moment: Moment) -> bool:
+        """Return whether a recorded event is often missing while the question still comes true, by another."""
+        is_missing = moment.kind in ("gone", "rarer") and moment.about[0] in self.about
+        return is_missing and self.outcome.first > 0.5 and moment.size - self.outcome.size > 2 * NOTABLE
+
 
 def compared_questions(
     findings: Findings, after: dict[str, Any], wording: Wording, since: str, events: Sequence[Moment]
