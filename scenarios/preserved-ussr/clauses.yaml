@@ -163,7 +163,8 @@ events:
     once: false
     do: [{shift: {variable: goodwill, by: 0.015}}]
   gratitude-fades:
-    when: "month == 1 and variable(goodwill) > 0.04"
+    # Pensions keep the goodwill that they won while they are paid: three of five rises of 30 are pensions, worth 0.01 each.
+    when: "month == 1 and variable(goodwill) > 0.04 + 0.0002 * max(0, spending(union) - 130) * funded(union)"
     once: false
     do: [{shift: {variable: goodwill, by: -0.015}}]
 

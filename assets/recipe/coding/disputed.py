@@ -41,7 +41,8 @@ def _from_its_origin(dispute: Dispute) -> Dispute:
 def _declared(record: CodingSources, dispute: Dispute) -> Declared:
     """Return a dispute with its severity and tension."""
     onsets = record.dyad(dispute.between)["mid_1992_2014"].get("use_of_force_onsets", 0)
-    source = f"{'background' if 'is_quiet' in dispute.listed else 'states.yaml disputes'}; dyads.yaml: {onsets} disputes with force begun 1992 to 2014"
+    origin = "background" if "is_quiet" in dispute.listed else "states.yaml disputes"
+    source = f"{origin}; dyads.yaml: {onsets} disputes with force begun 1992 to 2014"
     if "why" in dispute.listed:
         source += f"; judgement: {dispute.listed['why']}"
     return Declared(dispute, severity(record, onsets), tension(record, dispute), begins_in_rivalry(record, dispute), source)

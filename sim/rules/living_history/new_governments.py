@@ -11,7 +11,7 @@ from sim.rules.living_history.successions import schedule_election
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import clamp, share
 from sim.rules.vocab.calendar import year_of
-from sim.rules.world.alignment import is_patron, lean, turn_from
+from sim.rules.world.alignment import is_patron, lean, sides_with_rival, turn_from
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.lasting import shift_affinity_for_good
 from sim.rules.world.memberships import set_status
@@ -183,6 +183,9 @@ def note_leader(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> No
         government.on_record = 0
         succeed(world, setting, state, row.detail, row.whom)
     review_course(world, setting, state)
+    seat = world.seats[world.now[0].focus, state]
+    if seat.attachment > 0.0 and sides_with_rival(world, setting, state, world.organisations[world.now[0].focus].leading):
+        seat.attachment = 0.0  # those were its predecessor's reasons to belong
     if government.last_fall == world.now[0].day and world.states[state].played == 0:
         break_with_allies(world, setting, state)
     if government.on_course == 0 and row.detail == kinds.NO_EXIT and government.regime_set_on == world.now[0].day:

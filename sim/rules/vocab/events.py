@@ -1023,7 +1023,7 @@ E_OUTVOTED_LEAVING = event(
 )
 E_LEFT_FORCE = event(
     "left force", "forces",
-    "{who} leaves the force in {whom}, as it has left {organisation|the alliance}",
+    "{who} leaves the force in {whom}, as it has left {organisation|its alliance}",
 )
 E_SEPARATE_PEACE = event(
     "separate peace", "forces",
@@ -1035,7 +1035,7 @@ E_END_OPENED_BY_GOVERNMENT = event(
 )
 E_RESENTED = event(  # `subject` is the rival patron
     "loss resented", "diplomacy",
-    "{who} resents the new course of {whom|another state}[, above all {alarm}], and their relations cool",
+    "{who} cools towards {whom|another state}[ over {alarm}]",
     detail="alarm",
 )
 # fmt: on
