@@ -79,6 +79,7 @@ GROUPS = {
     "designs": Group("treaty:measure_designs", {"designs": "docs/treaty.md"}),
     "build-up": Group("build_up:measure_build_up", {"build-up": VALIDATION}),
     "history": Group("history:measure_history", dict.fromkeys(("regional-counts", "recorded-events", "what-ifs"), VALIDATION)),
+    "pairs": Group("pairs:measure_pairs", {"pairs": VALIDATION}),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", {"september-2022": STUDY, "forced-rulings": VALIDATION}),
     "headline": Group("rulings:measure_headline", {"headline-claim": "README.md", "without-hindsight": STUDY}),

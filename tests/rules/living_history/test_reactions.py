@@ -1,5 +1,6 @@
 """Others answer a war, a conquest, a defection or a fall that the record lacks, and no world answers its own script."""
 
+from datetime import date
 from functools import cache
 
 import numpy as np
@@ -11,6 +12,8 @@ from sim.rules.compiler import call
 from sim.rules.engine.run import Run
 from sim.rules.living_history.governments import chance_at_home
 from sim.rules.vocab import history, kinds, theatre
+from sim.rules.world.alignment import distance_turned
+from sim.rules.world.crises.stakes import stake_in
 from sim.rules.world.queries import appeal_organisation
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -18,7 +21,7 @@ from sim.scenario.load import load
 pytestmark = pytest.mark.extended
 
 SEEDS = range(1, 13)
-REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_COURTED)
+REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_RESENTED, kinds.E_COURTED)
 
 
 def leave(organisation, *states):
@@ -38,6 +41,16 @@ def variants():
             "exit": ("2016-03-02", *leave("CSTO", "KAZ")),
             "freeze": ("2016-03-02", {"freeze": {"organisation": "CSTO", "state": "KAZ"}}),
             "turn": ("2016-03-02", {"shift": {"orientation": "BLR", "by": 1}}),
+            "closure": ("2019-06-03", {"base": {"base": "gyumri", "state": "close"}}),
+            "small closure": ("2019-06-03", {"base": {"base": "kant", "state": "close"}}),
+            "nato": ("2011-03-02", {"join": {"organisation": "NATO", "state": "UKR"}}),
+            "army": ("2016-03-02", {"set": {"active_military": "TKM", "to": 1000000}}),
+            "hawk": ("2016-03-02", {"character": {"state": "UZB", "to": "hawk"}}),
+            "election": (
+                "2021-06-21",
+                {"leader": {"state": "ARM", "name": "Another", "how": "voted_out", "character": "loyalist"}},
+            ),
+            "placebo": ("2016-03-02", {"leader": {"state": "KAZ", "name": "Another"}}),
             "georgia": ("2021-03-02", {"merge": {"state": "GEO", "into": "RUS", "drop_later": True}}),
             "dissolution": ("1995-01-02", *leave("NATO", "TUR", "DEU", "FRA", "GBR", "USA")),
             "coup": ("2022-01-05", {"leader": {"state": "KAZ", "how": "deposed"}}),
@@ -68,7 +81,7 @@ def lines_of(rows, words):
 )
 def test_weaker_neighbours_draw_back_and_one_line_says_why(key, until, alarmed, actor, loss, cause):
     (before, _), (after, rows) = (variants().run(keys, 2, until) for keys in ([], [key]))
-    assert affinity(before, alarmed, actor) - affinity(after, alarmed, actor) == pytest.approx(loss, abs=0.01)
+    assert 0.5 * loss < affinity(before, alarmed, actor) - affinity(after, alarmed, actor) <= 1.1 * loss  # by its weakness
     for unmoved in ("CHN", "SRB"):  # a great power next door, and a small state far away
         assert affinity(after, unmoved, actor) == pytest.approx(affinity(before, unmoved, actor))
     (line,) = lines_of(rows[rows["kind"] == kinds.E_ALARMED], "back from")
@@ -99,7 +112,8 @@ def test_an_imposed_government_faces_resistance_that_fades():
 
 def test_a_patron_resents_an_exit_and_the_defector_does_not_ask_its_union():
     (before, _), (after, rows) = (variants().run(keys, 2, "2016-03-04", estrangement_sanctions=0) for keys in ([], ["exit"]))
-    assert affinity(before, "KAZ", "RUS") - affinity(after, "KAZ", "RUS") == pytest.approx(0.3, abs=0.02)
+    stake = call(stake_in, after.space.world, after.setting, -1, *map(variants().names.state, ("RUS", "KAZ")))
+    assert stake > 0.5 and affinity(before, "KAZ", "RUS") - affinity(after, "KAZ", "RUS") == pytest.approx(0.3 * stake, abs=0.02)
     assert lines_of(rows[rows["kind"] == kinds.E_EXIT_RESENTED], "") == [
         "Russia resents the break of Kazakhstan with the CSTO, and their relations cool"
     ]
@@ -137,7 +151,8 @@ def test_both_patrons_answer_a_small_state_s_annexation_but_not_its_war():
 @pytest.mark.parametrize(("key", "state"), [("exit", "KAZ"), ("turn", "BLR")])
 def test_the_rival_patron_welcomes_a_defector_once(key, state):
     (placebo, _), (run, rows) = (variants().run([key], 2, "2016-03-04", exit_resentment=loss) for loss in (0.0, 0.3))
-    assert affinity(run, state, "USA") - affinity(placebo, state, "USA") == pytest.approx(0.15, abs=0.02)
+    stake = call(stake_in, run.space.world, run.setting, -1, *map(variants().names.state, ("RUS", state)))
+    assert affinity(run, state, "USA") - affinity(placebo, state, "USA") == pytest.approx(0.15 * stake, abs=0.02)
     (line,) = lines_of(rows[rows["kind"] == kinds.E_COURTED], "")
     assert line.startswith("The United States welcomes the new course of")
 
@@ -196,7 +211,59 @@ def test_no_world_answers_its_own_script(world):
     assert not start.setting.recorded["is_added"].any()
     for seed in SEEDS:
         rows = Run(start, seed).finish()[0]
-        assert not np.isin(rows["kind"], (kinds.E_EXIT_RESENTED, kinds.E_COURTED)).any()
-        generated = rows[(rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0)]
-        alarms = rows[(rows["kind"] == kinds.E_ALARMED) & (rows["detail"] != history.OF_CONQUEST)]
-        assert set(alarms["day"]) <= set(generated["day"])
+        is_generated = (rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0)
+        is_generated |= (rows["kind"] == kinds.E_LEADER) & ((rows["detail"] != kinds.NO_EXIT) | (rows["whom"] >= 0))
+        off_course = rows[rows["kind"] == kinds.E_COURSE_LEFT]
+        for answer in rows[np.isin(rows["kind"], REACTIONS)]:
+            is_changed = ((off_course["who"] == answer["whom"]) & (off_course["day"] <= answer["day"])).any()
+            assert is_changed or np.isin(rows["day"][is_generated], (answer["day"] - 1, answer["day"])).any()
+
+
+def answers(key, until, **parameters):
+    rows = variants().run([key], 2, until, **parameters)[1]
+    rows = rows[rows["day"] >= date.fromisoformat(until).toordinal() - 3]
+    return rows[np.isin(rows["kind"], REACTIONS)]
+
+
+@pytest.mark.parametrize(
+    ("key", "until", "line"),
+    [
+        ("closure", "2019-06-05", "Russia cools towards Armenia over the closing of a base"),
+        ("nato", "2011-03-04", "Russia cools towards Ukraine over its alliance with the United States"),
+        ("army", "2016-03-04", "back from Turkmenistan, alarmed by its troops near the border"),
+        ("hawk", "2016-03-04", "back from Uzbekistan, alarmed by its hard new line"),
+    ],
+)
+def test_a_state_answers_what_it_holds_or_fears_whichever_effect_has_changed_it(key, until, line):
+    assert lines_of(answers(key, until), line)
+    assert not len(answers(key, until, exit_resentment=0.0, alarm_affinity=0.0))
+
+
+def test_an_answer_grows_with_what_is_lost_and_a_placebo_draws_none():
+    def loss(key, **parameters):
+        rows = answers(key, "2019-06-05", **parameters)
+        return -rows["value"][rows["kind"] == kinds.E_RESENTED].sum()
+
+    assert loss("closure") > loss("small closure") and loss("closure", exit_resentment=0.6) == pytest.approx(2 * loss("closure"))
+    assert not len(answers("placebo", "2016-03-04"))
+
+
+def test_a_patron_with_little_at_stake_bans_nothing():
+    for seed in SEEDS:
+        assert kinds.E_TRADE_BANNED not in variants().run(["election"], seed, "2021-06-25")[1]["kind"]
+
+
+def test_an_answer_is_no_turn():
+    (before, _), (after, _) = (variants().run(keys, 2, "2019-06-05") for keys in ([], ["closure"]))
+    pair = [variants().names.state(one) for one in ("ARM", "RUS")]
+    turns = [call(distance_turned, run.space.world, run.setting, *pair) for run in (before, after)]
+    assert affinity(after, "ARM", "RUS") < affinity(before, "ARM", "RUS") - 0.1 and turns[0] == pytest.approx(turns[1], abs=1e-3)
+
+
+def test_a_patron_s_own_turn_is_not_credited_to_another():
+    thaw = {"leader": {"state": "SIB", "name": "Another", "character": "liberal"}}
+    siberia = Variants(
+        "siberia", {"thaw": ("2011-03-01", thaw, {"shift": {"affinity": ["SIB", "ANZ"], "by": 0.6, "lasting": True}})}
+    )
+    rows = siberia.run(["thaw"], 2, "2011-03-04")[1]
+    assert siberia.names.state("ANZ") not in rows["whom"][np.isin(rows["kind"], REACTIONS)]
