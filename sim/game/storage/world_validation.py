@@ -23,10 +23,10 @@ REFERENCES = {
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
         advance_answers.whom calendar.state calendar.defender calendar.courted chapters.objector office_risks.state states.front
         votes.front votes.beneficiary votes.patron ruling_votes.front ruling_votes.beneficiary ruling_votes.patron
-        question_votes.front question_votes.beneficiary question_votes.patron charters.force_station""",
+        question_votes.front question_votes.beneficiary question_votes.patron charters.force_station governments.victim""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
-        deals.organisation questions.organisation clauses.organisation""",
+        deals.organisation questions.organisation clauses.organisation feuds.alliance""",
     "variables": "clauses.variable",
     "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
     "summit_motions": "calendar.plot",

@@ -12,7 +12,7 @@ from sim.rules.world.deals import add_favour
 from sim.rules.world.disputes import dispute_between
 from sim.rules.world.military.assigned_troops import assigned, men_of_units
 from sim.rules.world.military.belligerents import fighters_sent
-from sim.rules.world.pools import crisis_slot, open_decision, open_deployment
+from sim.rules.world.pools import crisis_slot, has_made_peace, open_decision, open_deployment
 from sim.rules.world.queries import keeps_troops_home, strength
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import troops_needed
@@ -133,10 +133,11 @@ def is_unwelcome(world: WorldRows, motion: int, state: int) -> bool:
 def is_asked_for_troops(world, setting, motion, state):
     """Return True if a member is bound by an adopted motion and contributes to its instrument. Clauses 4.3, 12.5, RR.2.
 
-    A state that has no army, or whose own law forbids deployment abroad, is not asked. Nor is the host's rival.
+    A state that has no army, or whose own law forbids deployment abroad, is not asked. Nor is the host's rival, or one
+    that has made its own peace.
     """
     proposal = world.proposals[motion]
-    if keeps_troops_home(world, state):
+    if keeps_troops_home(world, state) or has_made_peace(world, proposal.crisis, state):
         return False
     if state == proposal.target or not contributes(world, proposal.organisation, state, proposal.instrument):
         return False

@@ -205,8 +205,10 @@ def take_hosts_answer(world: WorldRows, setting: SettingRows, question: int) -> 
 
 @rule
 def is_moot(world: WorldRows, crisis: int, patron: int) -> bool:
-    """Return True if the war or the patron has ended overnight, so that a decision on its help lapses."""
-    return crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN or world.states[patron].present == 0
+    """Return True if the war, the patron or its part in the war has ended overnight, so that a decision on its help lapses."""
+    if crisis < 0 or world.crises[crisis].stage != kinds.CRISIS_OPEN:
+        return True
+    return world.states[patron].present == 0 or world.positions[crisis, patron].has_made_peace == 1
 
 
 @rule

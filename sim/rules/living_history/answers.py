@@ -39,8 +39,8 @@ def graver(change: float, cause: int, other_change: float, other_cause: int) -> 
 def gains_in(world: WorldRows, setting: SettingRows, holder: int, state: int) -> tuple[float, float]:
     """Return what a holder has gained in a state today: as an ally, and in bases. One that has left loses no ally."""
     noted, alliance = world.feuds[holder, state], alliance_led(world, holder, state)
-    ally = 1.0 if noted.alliance == 0 and alliance > 0 else 0.0
-    if noted.alliance > 0 and alliance == 0 and is_in_alliance(world, noted.alliance - 1, holder):
+    ally = 1.0 if noted.alliance < 0 <= alliance else 0.0
+    if alliance < 0 <= noted.alliance and is_in_alliance(world, noted.alliance, holder):
         ally = -1.0
     return ally, weight_of_bases(world, setting, holder, state) - noted.base
 
@@ -92,7 +92,8 @@ def change_in_safety(world: WorldRows, setting: SettingRows, observer: int, stat
 def outrage_of(world: WorldRows, setting: SettingRows, patron: int, state: int, rival: int) -> float:
     """Return what a state's deed puts at stake for a patron, from 0 to 1: all in a conquest, and half in its rival's war."""
     government = world.governments[state]
-    if government.deed == history.NO_ALARM or government.victim == patron or allied(world, patron, state):
+    is_old_ally = allied(world, patron, state) and gains_in(world, setting, patron, state)[0] <= 0.0  # not by its victim's seat
+    if government.deed == history.NO_ALARM or government.victim == patron or is_old_ally:
         return 0.0
     return 1.0 if government.deed != history.OF_WAR else 1.0 / CONQUEST if state == rival else 0.0
 
@@ -103,7 +104,7 @@ def log_answer(world: WorldRows, observer: int, state: int, cause: int, about: i
     if shift > 0.0:
         log_event(world, kinds.E_COURTED, who=observer, whom=state, value=shift)
     elif cause == history.OF_EXIT:
-        organisation = world.feuds[observer, state].alliance - 1
+        organisation = world.feuds[observer, state].alliance
         log_event(world, kinds.E_EXIT_RESENTED, who=observer, whom=state, organisation=organisation, value=shift)
     else:
         kind = kinds.E_RESENTED if history.OF_TURN <= cause <= history.OF_RIVAL_BASE else kinds.E_ALARMED
@@ -118,6 +119,7 @@ def weigh_answer(world: WorldRows, setting: SettingRows, observer: int, state: i
     rival = rival_of(setting, observer) if is_patron(setting, observer) else -1
     rival = -1 if rival >= 0 and allied(world, observer, rival) else rival
     gain, loss = change_in_holdings(world, setting, observer, state, rival)
+    gain = gain if government.deed == history.NO_ALARM else min(0.0, gain)  # what a conqueror inherits is no gift
     safety, danger = change_in_safety(world, setting, observer, state)
     if gain != 0.0:
         stake = max(world.feuds[observer, state].base, stake_in(world, setting, -1, observer, state))

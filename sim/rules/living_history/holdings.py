@@ -12,13 +12,13 @@ from sim.rules.world.row_types import SettingRows, WorldRows
 
 @rule
 def alliance_led(world: WorldRows, leader: int, state: int) -> int:
-    """Return 1 + the index of an alliance that one state leads and in which another is an active member, or else 0."""
+    """Return an alliance that one state leads and in which another is an active member, or -1."""
     for organisation in range(world.organisations.shape[0]):
         group = world.organisations[organisation]
         if group.leading == leader and group.kind == kinds.ALLIANCE and in_force(world, organisation):
             if world.seats[organisation, state].status == kinds.MEMBER:
-                return 1 + organisation
-    return 0
+                return organisation
+    return -1
 
 
 @rule

@@ -12,6 +12,7 @@ from sim.rules.world.crises.expeditions import (
     count_troops,
     enemy_in_war,
     is_on_expedition,
+    is_scripted_expedition,
     is_staged,
     move_troops,
     open_expedition,
@@ -22,7 +23,7 @@ from sim.rules.world.crises.occupation import country_of
 from sim.rules.world.deals import add_grievance
 from sim.rules.world.forces import leave_force
 from sim.rules.world.military.belligerents import is_open_war
-from sim.rules.world.pools import crisis_slot
+from sim.rules.world.pools import has_made_peace
 from sim.rules.world.queries import keeps_troops_home, strength
 from sim.rules.world.row_types import SettingRows, WorldRows
 from sim.rules.world.troops import commitment_under
@@ -165,11 +166,18 @@ def recall_troops(world: WorldRows, state: int, host: int) -> None:
 
 @rule
 def leave_war(world: WorldRows, state: int, enemy: int) -> None:
-    """Recall the troops with which a state has joined a war against another, under any flag."""
+    """Recall the troops with which a state has joined a war against another, under any flag, and keep it out of that war."""
+    for crisis in range(world.now[0].crises_used):
+        if is_open_war(world.crises[crisis]) and world.crises[crisis].aggressor == enemy:
+            world.positions[crisis, state].has_made_peace = 1
     for force in range(world.now[0].deployments_used):
-        deployment, crisis = world.deployments[force], crisis_slot(world, world.deployments[force].crisis)
-        if enemy_in_war(world, force) == enemy:
-            recall_contingent(world, force, state)
-        elif deployment.serial > 0 and deployment.organisation >= 0 and crisis >= 0 and is_open_war(world.crises[crisis]):
-            if world.crises[crisis].aggressor == enemy and deployment.instrument != kinds.PEACEKEEPERS:
-                leave_force(world, force, state, kinds.E_SEPARATE_PEACE, deployment.organisation)
+        deployment = world.deployments[force]
+        if is_scripted_expedition(deployment):
+            if enemy_in_war(world, force) == enemy:
+                recall_contingent(world, force, state)
+        elif (
+            deployment.serial > 0
+            and deployment.instrument != kinds.PEACEKEEPERS
+            and has_made_peace(world, deployment.crisis, state)
+        ):
+            leave_force(world, force, state, kinds.E_SEPARATE_PEACE, deployment.organisation)

@@ -49,6 +49,13 @@ def proposal_slot(world, serial):
 
 
 @rule
+def has_made_peace(world: WorldRows, serial: int, state: int) -> bool:
+    """Return True if a third state has made its own peace in the war with this serial."""
+    crisis = crisis_slot(world, serial)
+    return crisis >= 0 and world.positions[crisis, state].has_made_peace == 1
+
+
+@rule
 def deployment_slot(world, serial):
     """Return the index of the deployment with this serial, or -1."""
     if serial > 0:
@@ -178,7 +185,7 @@ def open_crisis(
                 position = world.positions[crisis, state]
                 position.excluded_below, position.excluded_above, position.deed, position.entry = 0.0, 0.0, deeds.NO_DEED, 0.0
                 position.asked_alone, position.has_priced_caveat, position.weariness, position.would_add = 0, 0, 0.0, 0.0
-                position.appeased, position.dead, position.has_priced_staying = 0.0, 0.0, 0
+                position.appeased, position.dead, position.has_priced_staying, position.has_made_peace = 0.0, 0.0, 0, 0
             if kind == kinds.AGGRESSION and aggressor >= 0:
                 end_hospitality(world, target, aggressor)
                 end_hospitality(world, aggressor, target)

@@ -717,6 +717,7 @@ class PositionRow:
     has_priced_staying: int
     would_add: float
     weariness: float
+    has_made_peace: int
     has_priced_caveat: int
 
 

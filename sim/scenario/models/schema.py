@@ -70,7 +70,7 @@ class StateEntry(Strict):
     engaged: Share = Field(0.0, description="share of forces committed elsewhere on the first day")
     neutral: bool = Field(False, description="stays out of alliances by law")
     great_power: bool = Field(
-        False, description="global reach, a veto in the arbiter and a higher cost of fighting it, but no nuclear deterrence"
+        False, description="global reach, a veto in the arbiter, a higher cost of fighting it, and a deterrent against war"
     )
     territory: bool = Field(True, description="false for a government without land, which has no borders, risings or coups")
     lift: Amount = Field(

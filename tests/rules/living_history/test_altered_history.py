@@ -130,18 +130,18 @@ def test_a_recorded_ceasefire_needs_its_governments():
 
 
 def test_the_taliban_in_kabul_hold_no_election():
-    rows = variants().run(["no 11 september"], 2, "2015-01-01")[1]
-    happened = {variants().names.events[event] for event in rows["subject"][rows["kind"] == kinds.E_HAPPENED]}
+    fired = variants().run(["no 11 september"], 2, "2015-01-01")[0].space.world.events["fired"]
+    happened = {name for name, times in zip(variants().names.events, fired, strict=False) if times}
     assert "obama_2009" in happened and not happened & {"karzai_2001", "ghani_2014", "pa_observers_2013"}
 
 
 @pytest.mark.parametrize(("key", "kind"), [("peace", kinds.E_SEPARATE_PEACE), ("exit", kinds.E_LEFT_FORCE)])
 def test_a_state_that_makes_peace_or_leaves_takes_its_troops_out(key, kind):
-    def fights(keys, seed):
-        return call(at_war_with, variants().run(keys, seed, "2023-05-12")[0].space.world, state("RUS"), state("AFG"))
+    def fights(keys, seed, until="2023-05-12"):
+        return call(at_war_with, variants().run(keys, seed, until)[0].space.world, state("RUS"), state("AFG"))
 
     seeds = [seed for seed in SEEDS[:10] if fights(["war"], seed)]
-    assert len(seeds) >= 5 and not any(fights(["war", key], seed) for seed in seeds)
+    assert len(seeds) >= 5 and not any(fights(["war", key], seed, day) for seed in seeds for day in ("2023-05-12", "2023-05-25"))
     rows = variants().run(["war", key], seeds[0], "2023-05-12")[1]
     assert set(rows["who"][rows["kind"] == kind]) == {state("RUS")}
 
@@ -195,10 +195,10 @@ def test_an_imposed_government_serves_its_maker():
 
 
 def test_a_boom_reaches_the_union_s_budget():
-    union = Variants("preserved-ussr", {"boom": ("1992-02-03", {"scale": {"gdp": "RUS", "by": 2}})})
-    worlds = (union.run(keys, 1, "1992-02-05")[0].space.world for keys in ([], ["boom"]))
-    plain, rich = (call(contribution_of, world, 0, union.names.state("RUS")) for world in worlds)
-    assert rich == pytest.approx(2 * plain)
+    union = Variants("preserved-ussr", {"boom": ("1992-02-03", {"set": {"gdp": "RUS", "to": 1.6e12}})})
+    worlds, russia = (union.run(keys, 1, "1992-02-05")[0].space.world for keys in ([], ["boom"])), union.names.state("RUS")
+    (plain, gdp), (rich, more) = ((call(contribution_of, one, 0, russia), one.states["gdp"][russia]) for one in worlds)
+    assert rich / plain == pytest.approx(more / gdp, rel=0.02) and more > 2 * gdp
 
 
 @pytest.mark.parametrize(

@@ -7,7 +7,7 @@ from sim.rules.world.crises.stakes import stake_in
 from sim.rules.world.military.at_hand import stands_by
 from sim.rules.world.military.belligerents import fighters_in, fighters_sent, fights_at_home, free_for_war, is_fighting_force
 from sim.rules.world.military.reach import relief_from
-from sim.rules.world.pools import crisis_slot, open_decision
+from sim.rules.world.pools import crisis_slot, has_made_peace, open_decision
 from sim.rules.world.queries import keeps_troops_home, strength
 from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
 
@@ -41,7 +41,7 @@ def able_patron(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> in
     patron = group.leading
     if group.kind != kinds.ALLIANCE or not stands_by(world, patron, crisis.target, crisis.aggressor):
         return -1
-    if keeps_troops_home(world, patron) or fights_at_home(world, patron):
+    if keeps_troops_home(world, patron) or fights_at_home(world, patron) or has_made_peace(world, crisis.serial, patron):
         return -1
     return patron if most_own_help(world, setting, crisis, patron) >= setting.parameters[0].first_echelon else -1
 

@@ -58,7 +58,7 @@ GOVERNMENTS = Table(
         real("noted_lean", "index", "", "its position between the patrons, as they noted it"),
         real("noted_hardness", "index", "-1..1", "the hardness of its character, likewise"),
         integer("deed", "0..3", "its gravest war or conquest of the day (`history.ALARMS`)"),
-        integer("victim", "0..", "the state that suffered it"),
+        index("victim", "the state that suffered it"),
     ),
 )
 
@@ -73,7 +73,7 @@ FEUDS = Table(
         integer("ended_on", "0..", "day on which it did", "day"),
         integer("war_ended_on", "0..", "day on which its latest war ended; 0 for never", "day"),
         real("base", "index", UNIT, "the weight of its bases there"),
-        integer("alliance", "0..", "1 + the index of the alliance in which it led the second; 0 for none"),
+        index("alliance", "the alliance in which it led the second"),
         real("menace", "share", UNIT, "the share of the second's troops near its border in the strength of both"),
     ),
 )

@@ -510,6 +510,7 @@ POSITIONS = Table(
         flag("has_priced_staying", "whether it has asked its host a price for staying"),
         real("would_add", "persons", "0..", "the troops that a patron would add after today's round of the war"),
         real("weariness", "logit", "", "how much worse the war has become for it as an ally (`fights.front.weariness`)"),
+        flag("has_made_peace", "whether it has made its own peace with the attacker, and so sends no more troops"),
         flag("has_priced_caveat", "whether it has offered to lift its caveat at a price"),
     ),
 )
