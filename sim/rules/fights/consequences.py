@@ -9,6 +9,7 @@ from sim.rules.fights.axes import fallen_places
 from sim.rules.fights.fallen_governments import chance_of_ousting, change_government, oust
 from sim.rules.fights.prospects import LONG_HELD
 from sim.rules.fights.setup import ground_of
+from sim.rules.fights.standoff import has_enough
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
@@ -173,8 +174,8 @@ def apply_theatre_consequences(world, setting, theatre, crisis):
         liberate(world, theatre, country)
     elif outcome == words.TERRITORY_LOST or (outcome == words.FROZEN_LINE and contest.taken > 0.0):
         leave_dispute(world, setting, target, winner)
-    has_towns = outcome == words.FROZEN_LINE and fallen_places(world, theatre) != 0
-    if outcome == words.TERRITORY_LOST or outcome == words.GOVERNMENT_FALLEN or has_towns:
+    has_gained = outcome == words.FROZEN_LINE and (fallen_places(world, theatre) != 0 or has_enough(contest))
+    if outcome == words.TERRITORY_LOST or outcome == words.GOVERNMENT_FALLEN or has_gained:
         take_claim(world, crisis, winner)
     if outcome != words.GOVERNMENT_FALLEN:
         take_land(world, setting, theatre, ground_of(setting, crisis))

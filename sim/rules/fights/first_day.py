@@ -11,6 +11,8 @@ from sim.rules.world.crises.origin import is_in_record
 from sim.rules.world.military.reach import reach_in_attack
 from sim.rules.world.row_types import CrisisRow, GroundRow, SettingRows, TheatreSideRow, WorldRows
 
+FOR_CAPITAL = 0.8
+"""The intensity from which a generated war aims at the capital. That is one in six, as among the real timeline's wars."""
 LIMITED_AIM = 0.5
 """The share of a front at which one great power halts in another's own land, for fear of a total war. An assumption."""
 BORDER_TROOPS = 7000.0

@@ -2,7 +2,7 @@
 
 from sim.rules.compiler import rule
 from sim.rules.fights.axes import entry_of
-from sim.rules.fights.first_day import bring, count_reserves, limit_attacker, meet_challenger
+from sim.rules.fights.first_day import FOR_CAPITAL, LIMITED_AIM, bring, count_reserves, limit_attacker, meet_challenger
 from sim.rules.fights.front_setup import open_front
 from sim.rules.fights.insurgency import can_hide
 from sim.rules.fights.marches import UNARMED
@@ -11,7 +11,7 @@ from sim.rules.fights.protests import call_out
 from sim.rules.fights.recorded_end import compare_armies
 from sim.rules.fights.resolve import resolve_from_politics
 from sim.rules.fights.rising_size import rising_scale
-from sim.rules.vocab import kinds
+from sim.rules.vocab import history, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import clamp, exp, log, ratio, share
 from sim.rules.vocab.calendar import NEVER
@@ -497,6 +497,9 @@ def open_theatre(world, setting, crisis):
     begin_theatre(world, contest, crisis)
     contest.aim = written.aim if written.aim > 0 else aim_of(crisis.kind, crisis.intensity)
     contest.ends, contest.against, contest.enough = written.ends, written.against, written.enough
+    is_generated = crisis.event < 0 and crisis.kind == kinds.AGGRESSION and setting.history[0].mode == history.LIVING
+    if is_generated and crisis.intensity < FOR_CAPITAL:
+        contest.enough = LIMITED_AIM
     contest.fire = written.fire if written.fire >= 0.0 else shots(crisis.kind, contest.aim, crisis.intensity)
     crisis.against = written.against
     lay_out(world, setting, theatre, ground)

@@ -11,7 +11,7 @@ from sim.rules.living_history.holdings import alliance_led, menace_of
 from sim.rules.living_history.sanctions import consider_ban
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import clamp, ratio, share
-from sim.rules.world.alignment import is_patron, lean, noticed_turn, resentment, rival_of
+from sim.rules.world.alignment import is_patron, noticed_turn, resentment, rival_of
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.stakes import stake_in, weight_of_bases
 from sim.rules.world.disputes import dispute_between
@@ -53,8 +53,8 @@ def change_in_holdings(world: WorldRows, setting: SettingRows, holder: int, stat
     total = ally + base
     if rival >= 0 and rival != state:
         ally, base = gains_in(world, setting, rival, state)
-        moved = lean(world, setting, state) - world.governments[state].noted_lean
-        moved *= -1.0 if holder == setting.history[0].first_patron else 1.0
+        # A change of its own relation needs no answer, so only the state's distance from the rival counts.
+        moved = world.feuds[rival, state].affinity - world.pairs[rival, state].affinity
         side = noticed_turn(setting.parameters[0], moved) - noticed_turn(setting.parameters[0], -moved)
         side = 0.0 if new_since(world, rival) == world.now[0].day != new_since(world, state) else side  # the rival has moved
         worst, cause = graver(worst, cause, -ally, history.OF_RIVAL_ALLIANCE)
@@ -73,7 +73,8 @@ def alarm_of_deed(world: WorldRows, setting: SettingRows, observer: int, state: 
         return 0.0
     is_near = setting.roads[state, observer].neighbours == 1 or setting.roads[victim, observer].neighbours == 1
     weakness = ratio(strength(world, state), strength(world, state) + strength(world, observer))
-    return (1.0 if government.deed == history.OF_WAR else CONQUEST) * weakness if is_near else 0.0
+    sympathy = share(1.0 + 2.0 * world.pairs[observer, victim].affinity)  # the victim's enemies have none
+    return (1.0 if government.deed == history.OF_WAR else CONQUEST) * weakness * sympathy if is_near else 0.0
 
 
 @rule

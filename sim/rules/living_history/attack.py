@@ -25,9 +25,9 @@ LONGEST_PEACE = 50.0
 CAUTION = 1.5
 """What a fresh and heavy defeat takes from the log-odds that the loser's next use of force is a war. An assumption."""
 DETERRENT = 3.0
-"""What a target's being a great power, and so nuclear, takes from the log-odds that force becomes war. An assumption."""
+"""What a great power's bomb, or the lack of a common border, takes from the log-odds that force becomes war. An assumption."""
 FRIENDSHIP = 3.0
-"""What a unit of affinity takes from the log-odds that a state uses force against one with which it has no dispute. Likewise."""
+"""What a unit of affinity takes from the log-odds that a state uses force where no land is in dispute. Likewise."""
 COLLAPSED = 0.5
 """The share of its usual stability below which a state keeps part of its army at home. An assumption."""
 
@@ -109,8 +109,8 @@ def assess(world: WorldRows, setting: SettingRows, attacker: int, target: int, d
         situation.estrangement = estrangement(world, setting, attacker, target)
         situation.disputed = weight_of_claim(world.disputes[dispute]) if dispute >= 0 else 0.0
     if setting.history[0].version >= history.WITH_FRIENDS:
-        situation.deterrent = float(world.states[target].great_power)
-        situation.friendship = max(0.0, world.pairs[attacker, target].affinity) if dispute < 0 else 0.0
+        situation.deterrent = float(world.states[target].great_power + (1 - borders))
+        situation.friendship = max(0.0, world.pairs[attacker, target].affinity) * (1.0 - situation.disputed)
 
 
 @rule

@@ -8,7 +8,7 @@ from sim.rules.living_history.holdings import note_deed, watch_seat
 from sim.rules.living_history.new_governments import note_leader, note_scripted_change
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
-from sim.rules.vocab.calendar import year_of
+from sim.rules.vocab.calendar import NEVER, year_of
 from sim.rules.world.alignment import decline, forget_turn, turn_from
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.expeditions import is_scripted_expedition
@@ -115,7 +115,8 @@ def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> N
         record = world.crises[crisis]
         note_ending(world, record, row.detail)
         is_decided = world.feuds[record.aggressor, record.target].ended_by == history.AFTER_DEFEAT
-        if is_decided and setting.history[0].version >= history.WITH_FRIENDS:
+        # An end against the record leaves the record's later wars to their causes.
+        if is_decided and record.until < NEVER and setting.history[0].version >= history.WITH_FRIENDS:
             forget_turn(world, setting, record.target, record.aggressor)
             forget_turn(world, setting, record.aggressor, record.target)
 

@@ -72,12 +72,14 @@ def note_recorded_shift(world: WorldRows, setting: SettingRows, state: int, othe
 def shift_without_turning(world: WorldRows, setting: SettingRows, state: int, other: int, amount: float) -> None:
     """Shift two states' affinity for good. That is no defection, or each war would be the cause of the next."""
     before, before_other = lean(world, setting, state), lean(world, setting, other)
+    affinity = world.pairs[state, other].affinity
     shift_affinity_for_good(world, setting, other, state, amount)
+    world.feuds[state, other].affinity += world.pairs[state, other].affinity - affinity  # so that nobody answers it
+    world.feuds[other, state].affinity += world.pairs[state, other].affinity - affinity
     note_recorded_shift(world, setting, state, other, amount)
     note_recorded_shift(world, setting, other, state, amount)
-    for one, moved in ((state, lean(world, setting, state) - before), (other, lean(world, setting, other) - before_other)):
-        world.governments[one].usual_lean += moved
-        world.governments[one].noted_lean += moved
+    world.governments[state].usual_lean += lean(world, setting, state) - before
+    world.governments[other].usual_lean += lean(world, setting, other) - before_other
 
 
 @rule

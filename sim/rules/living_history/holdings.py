@@ -3,7 +3,6 @@
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import ratio
-from sim.rules.world.alignment import lean
 from sim.rules.world.crises.expeditions import is_on_expedition
 from sim.rules.world.crises.stakes import weight_of_bases
 from sim.rules.world.queries import in_force, strength
@@ -44,11 +43,11 @@ def watch(world: WorldRows, setting: SettingRows, state: int) -> None:
     if government.is_watched == 1 or setting.history[0].mode != history.LIVING or world.states[state].present == 0:
         return
     government.is_watched, government.deed, world.now[0].is_watching = 1, history.NO_ALARM, 1
-    government.noted_lean, government.noted_hardness = lean(world, setting, state), history.HARDNESS[government.character]
+    government.noted_hardness = history.HARDNESS[government.character]
     for observer in range(world.states.shape[0]):
         noted = world.feuds[observer, state]
         noted.base, noted.alliance = weight_of_bases(world, setting, observer, state), alliance_led(world, observer, state)
-        noted.menace = menace_of(world, setting, state, observer)
+        noted.menace, noted.affinity = menace_of(world, setting, state, observer), world.pairs[observer, state].affinity
 
 
 @rarely_called

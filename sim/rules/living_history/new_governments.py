@@ -124,13 +124,13 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
         found_regime(world, state, history.INTERIM if world.governments[backer].regime == history.DEMOCRACY else history.PERSONAL)
     elif (how == kinds.OUSTED and not is_orderly) or government.regime == history.INTERIM:
         found_regime(world, state, regime_after_fall(random_uniform(now.seed, L_LEADER, occasion, REGIME, 0)))
-    turn = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0))
+    turn, invader = normal(random_uniform(now.seed, L_LEADER, occasion, ORIENTATION, 0)), last_attacker(world, state)
     if is_patron(setting, backer):
         turn = -abs(turn) if backer == setting.history[0].first_patron else abs(turn)
     elif backer >= 0:
         turn = -abs(turn) if lean(world, setting, backer) < lean(world, setting, state) else abs(turn)
-    elif is_beaten and is_patron(setting, last_attacker(world, state)):  # no successor turns to the power that took its land
-        turn = abs(turn) if last_attacker(world, state) == setting.history[0].first_patron else -abs(turn)
+    elif is_patron(setting, invader) and (is_beaten or world.pairs[invader, state].invaders > 0.0):  # nobody turns to an invader
+        turn = abs(turn) if invader == setting.history[0].first_patron else -abs(turn)
     spread = p.orientation_after_fall if has_fallen else p.orientation_after_succession
     if how == kinds.VOTED_OUT:  # an opposition breaks with the past, except where both parties share a foreign policy
         spread += (p.orientation_after_fall - spread) * (1.0 - establishment(world.states[state], government, year_of(now.day)))

@@ -85,11 +85,19 @@ def is_exhausted(world: WorldRows, first: int, second: int) -> bool:
 
 
 @rule
-def usual_chances(world: WorldRows, setting: SettingRows, attacker: int, target: int) -> tuple[float, float]:
-    """Return the chances of force and of war that the record accounts for. It says nothing of a state off its course."""
+def unrecorded_attacks(world: WorldRows, setting: SettingRows, attacker: int, target: int) -> tuple[float, float, float]:
+    """Return the chances of force, a deadly clash and a war that the record does not account for, in `world.situation`.
+
+    It says nothing of the fighting of a state that has left its course. Bloodless incidents are always left to it, because it
+    omits them, and they would pass for effects of the change.
+    """
+    situation = world.situation[0]
+    force, war = attack_chance(situation, setting, history.FORCE), attack_chance(situation, setting, history.WAR)
+    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    more_force, is_deadly = unrecorded_chance(world, setting, force, usual_force), answer_to(situation, setting, history.CLASH)
     if world.governments[attacker].on_course == 0 or world.governments[target].on_course == 0:
-        return 0.0, 0.0
-    return reference_of_attack(world, setting, attacker, target)
+        return force * is_deadly + more_force * (1.0 - is_deadly), force * is_deadly, war
+    return more_force, more_force * is_deadly, unrecorded_chance(world, setting, war, usual_war)
 
 
 @rule
@@ -97,19 +105,14 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     """Return what the attacker decides on: `WAR`, `CLASH`, `FORCE` or `NO_RISK`. One random number decides all three."""
     attacker, target, situation = opening.first, opening.second, world.situation[0]
     assess(world, setting, attacker, target, dispute)
-    force = attack_chance(situation, setting, history.FORCE)
-    if opening.draw >= force:  # none of the chances below is higher
+    if opening.draw >= attack_chance(situation, setting, history.FORCE):  # none of the chances below is higher
         return history.NO_RISK
-    usual_force, usual_war = usual_chances(world, setting, attacker, target)
-    force = unrecorded_chance(world, setting, force, usual_force)
-    undeterred = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
+    force, clash, undeterred = unrecorded_attacks(world, setting, attacker, target)
     if opening.draw < undeterred and not is_exhausted(world, attacker, target):
         assess_allies(world, setting, attacker, target, dispute, event=-1)
-        if opening.draw < unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war):
+        if opening.draw < unrecorded_attacks(world, setting, attacker, target)[2]:
             return history.WAR
-    if opening.draw >= force:
-        return history.NO_RISK
-    return history.CLASH if opening.draw < force * answer_to(situation, setting, history.CLASH) else history.FORCE
+    return history.CLASH if opening.draw < clash else history.FORCE if opening.draw < force else history.NO_RISK
 
 
 @rule
@@ -132,15 +135,13 @@ def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: in
 @rule
 def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dispute: int) -> None:
     """Record an occasion for an attack as a question, with the chances that `gravest_attack` gives its options."""
-    attacker, target, situation = opening.first, opening.second, world.situation[0]
+    attacker, target = opening.first, opening.second
     borrow_rows(world)
     assess(world, setting, attacker, target, dispute)
     assess_allies(world, setting, attacker, target, dispute, event=-1)
-    usual_force, usual_war = usual_chances(world, setting, attacker, target)
-    force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), usual_force)
-    war = unrecorded_chance(world, setting, attack_chance(situation, setting, history.WAR), usual_war)
+    force, clash, war = unrecorded_attacks(world, setting, attacker, target)
     war = 0.0 if is_exhausted(world, attacker, target) else war
-    clash = max(war, force * answer_to(situation, setting, history.CLASH))
+    clash = max(war, clash)
     legal = 1 << history.NO_RISK
     for risk in range(history.FORCE, history.WAR + 1):
         if can_attack(world, setting, attacker, KINDS[risk], intensity_of(world, opening, risk)):

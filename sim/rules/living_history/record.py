@@ -67,6 +67,7 @@ def chance_of_recorded(world: WorldRows, setting: SettingRows, event: int) -> fl
     else:
         dispute = dispute_between(world, recorded.first, recorded.second)
         assess(world, setting, recorded.first, recorded.second, dispute)
+        world.situation[0].friendship = 0.0  # the record shows that it did not hold this attacker back
         if recorded.risk == history.WAR:
             assess_allies(world, setting, recorded.first, recorded.second, dispute, event=event)
         log_motives(world, setting, recorded.first, recorded.second, risk=recorded.risk, event=event)

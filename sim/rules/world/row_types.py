@@ -1072,7 +1072,6 @@ class GovernmentRow:
     appeals_ended_on: int
     defected_from: int
     is_watched: int
-    noted_lean: float
     noted_hardness: float
     deed: int
     victim: int
@@ -1086,6 +1085,7 @@ class FeudRow:
     ended_by: int
     ended_on: int
     war_ended_on: int
+    affinity: float
     base: float
     alliance: int
     menace: float

@@ -60,7 +60,7 @@ def test_a_war_that_moves_happens_once_with_its_sequel():
     start = build(variant(what_ifs.LATE_MAIDAN))
     war, sequel = start.names.event("crimea_2014"), start.names.event("sevastopol_2014")
     moved = 0
-    for seed in range(1, 6):
+    for seed in range(1, 21):  # in many runs a generated war takes its place
         rows = Run(start, seed).finish()[0]
         days, later = (rows["day"][(rows["kind"] == kinds.E_HAPPENED) & (rows["subject"] == one)] for one in (war, sequel))
         assert len(days) <= 1 and len(later) <= len(days)

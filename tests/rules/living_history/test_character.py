@@ -71,6 +71,7 @@ def test_hardness_reaches_attacks_and_settlements(world, state):
     def chance(word):
         run = next_day(world, state, word)
         call(assess, run.space.world, run.setting, own, other, -1)
+        run.space.world.situation["friendship"] = 0.0  # that is the character's turn, and not its hardness
         return call(attack_chance, run.space.world.situation[0], run.setting, history.FORCE)
 
     def settles(word):

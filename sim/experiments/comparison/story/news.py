@@ -57,8 +57,7 @@ def ranked_news(histories: Histories, events: Sequence[tuple[float, Moment]], qu
     for gravity, event in events:
         is_premise = event.name.startswith(HELP) and event.state in left  # no alliance helps one that has left
         is_repeat = event.about[:2] in seats  # a state that leaves has often frozen its seat first
-        is_asked = any(one.is_same_fact_as(event) for one in asked) or any(one.is_made_up_for(event) for one in questions)
-        if not is_premise and not is_repeat and not is_asked:
+        if not is_premise and not is_repeat and not any(one.is_same_fact_as(event) for one in asked):
             gravity *= nearness(event.state, *event.about)
             news.append((max(gravity, WORTH_A_HEADLINE * (event.size >= WIDELY and event.about[0] not in minor)), event.sentence))
             at_home += news[-1:] * (event.state in histories.states and event.about[0] not in minor)

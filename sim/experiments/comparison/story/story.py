@@ -51,6 +51,7 @@ class Story:
         self.histories = Histories(findings, after, wording, since)
         self.events = self.histories.changed()
         self.questions = compared_questions(findings, after, wording, since, [one for _, one in self.events])
+        self.events = [one for one in self.events if not any(asked.is_made_up_for(one[1]) for asked in self.questions)]
         self._news = ranked_news(self.histories, self.events, self.questions)
         self.has_news = bool(self._news)
         touched, self._limits = findings.explained.get("touched"), findings.explained.get("limits", [])
