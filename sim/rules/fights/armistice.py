@@ -88,7 +88,7 @@ def stand_party_down(world: WorldRows, setting: SettingRows, theatre: int, side:
     state.demobilising = max(state.demobilising, state.engaged - engaged_before)
     if contest.outcome != words.GOVERNMENT_FALLEN and not has_installed(world, enemy.state, own.state):
         post_guards(world, own.state, enemy.state, guards_needed(world, setting, theatre, side))
-    if is_free or world.governments[own.state].on_course + world.governments[enemy.state].on_course < 2:
+    if is_free:
         forget_turn(world, setting, own.state, enemy.state)
     if side == words.CHALLENGER and contest.ends == words.RUNNING:
         state.stability = share(state.stability - p.mark_lost * defeat * contest.level)

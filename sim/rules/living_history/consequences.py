@@ -1,6 +1,6 @@
 """What attacks and changes of government leave behind. They are read from the chronicle, whoever caused them."""
 
-from sim.rules.compiler import rule
+from sim.rules.compiler import rarely_called, rule
 from sim.rules.dynamics.escalation import is_attack
 from sim.rules.living_history.answers import answer_changes
 from sim.rules.living_history.course import shift_without_turning
@@ -8,7 +8,7 @@ from sim.rules.living_history.holdings import note_deed, watch_seat
 from sim.rules.living_history.new_governments import note_leader, note_scripted_change
 from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
-from sim.rules.vocab.calendar import NEVER, year_of
+from sim.rules.vocab.calendar import year_of
 from sim.rules.world.alignment import decline, forget_turn, turn_from
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.expeditions import is_scripted_expedition
@@ -17,7 +17,7 @@ from sim.rules.world.disputes import dispute_between, leave_dispute
 from sim.rules.world.military.belligerents import enemy_of_force, fighters_in, is_fighting_force, is_open_war
 from sim.rules.world.pools import crisis_slot
 from sim.rules.world.rng import L_RECORD, random_uniform
-from sim.rules.world.row_types import ChronicleRow, SettingRows, WorldRows
+from sim.rules.world.row_types import ChronicleRow, CrisisRow, SettingRows, WorldRows
 from sim.rules.world.succession import has_installed, install_leader, lose_office
 
 RIVALRY = 3
@@ -103,6 +103,18 @@ def note_conflict(world: WorldRows, row: ChronicleRow) -> None:
     government.last_conflict = today
 
 
+@rarely_called
+@rule
+def has_later_war(setting: SettingRows, crisis: CrisisRow) -> bool:
+    """Return True if the record has a later war between the sides of a crisis, which shows that this one settled nothing."""
+    for event in range(setting.script.shape[0]):
+        recorded = setting.recorded[event]
+        if recorded.risk == history.WAR and event != crisis.event and setting.script[event].at > crisis.opened:
+            if crisis.target in (recorded.first, recorded.second) and crisis.aggressor in (recorded.first, recorded.second):
+                return True
+    return False
+
+
 @rule
 def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> None:
     """Install the junta of a coup that holds, unless the scenario does, and remember how an attack has ended."""
@@ -114,9 +126,8 @@ def note_outcome(world: WorldRows, setting: SettingRows, row: ChronicleRow) -> N
     if crisis >= 0 and world.crises[crisis].aggressor >= 0 and is_attack(world.crises[crisis].kind):
         record = world.crises[crisis]
         note_ending(world, record, row.detail)
-        is_decided = world.feuds[record.aggressor, record.target].ended_by == history.AFTER_DEFEAT
-        # An end against the record leaves the record's later wars to their causes.
-        if is_decided and record.until < NEVER and setting.history[0].version >= history.WITH_FRIENDS:
+        is_war = record.kind == kinds.AGGRESSION and setting.history[0].version >= history.WITH_FRIENDS
+        if is_war and not has_later_war(setting, record):
             forget_turn(world, setting, record.target, record.aggressor)
             forget_turn(world, setting, record.aggressor, record.target)
 

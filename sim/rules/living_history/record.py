@@ -97,6 +97,23 @@ def chance_of_repeating(world: WorldRows, setting: SettingRows, event: int) -> f
 
 
 @rule
+def is_replaced(world: WorldRows, setting: SettingRows, event: int) -> bool:
+    """Return True for a recorded war if the attacker has made another on the same target, and none that is recorded.
+
+    What the recorded war explains then follows from the other.
+    """
+    war = setting.recorded[event]
+    if war.risk != history.WAR or world.pairs[war.first, war.second].invaders == 0.0:
+        return False
+    for other in range(setting.script.shape[0]):
+        recorded = setting.recorded[other]
+        is_alike = recorded.risk == history.WAR and recorded.first == war.first and recorded.second == war.second
+        if is_alike and world.events[other].fired > 0:
+            return False
+    return True
+
+
+@rule
 def drop_consequences(world: WorldRows, setting: SettingRows, event: int) -> None:
     """Stop the series and disputes that an event explains from following the record."""
     for row in range(setting.consequences.shape[0]):
@@ -132,7 +149,7 @@ def compare_leader(world: WorldRows, setting: SettingRows, event: int) -> None:
 def note_missing(world: WorldRows, setting: SettingRows, begin: int, end: int) -> None:
     """Compare the dated events that were due today, with indices from `begin` up to `end`, with what has happened."""
     for event in range(begin, end):
-        if world.events[event].fired == 0:
+        if world.events[event].fired == 0 and not is_replaced(world, setting, event):
             drop_consequences(world, setting, event)
         if setting.recorded[event].leader_of >= 0 and setting.recorded[event].risk != history.NO_RISK:
             compare_leader(world, setting, event)

@@ -42,8 +42,8 @@ def variants(world):
 
 
 @cache
-def next_day(world, state, word):
-    return variants(world).run([(state, word)], 1, f"{WORLDS[world][0]}-03-03")[0]
+def next_day(world, state, word, **parameters):
+    return variants(world).run([(state, word)], 1, f"{WORLDS[world][0]}-03-03", **parameters)[0]
 
 
 def signs(values):
@@ -85,7 +85,7 @@ def test_hardness_reaches_attacks_and_settlements(world, state):
 @pytest.mark.parametrize(("world", "state"), MEMBERS)
 def test_loyalty_reaches_the_tie(world, state):
     def attachment(word):
-        run = next_day(world, state, word)
+        run = next_day(world, state, word, alarm_affinity=0.0)  # a hawk's neighbours draw back, which is no matter of loyalty
         return call(tie, run.space.world, run.setting, int(run.space.world.now["focus"][0]), variants(world).names.state(state))
 
     assert signs(attachment) == {"liberal": -1, "loyalist": 1, "nationalist": -1, "hawk": 0}

@@ -49,8 +49,8 @@ def test_no_parameter_of_the_risks_makes_a_recorded_event_unlikely(parameter):
 
 
 def test_a_weight_still_decides_what_a_change_does():
-    weak, usual, strong = (ratios(NO_MAIDAN, history.LIVING, estrangement_force=one)["crimea_2014"] for one in (2.0, 4.0, 6.0))
-    assert weak > 1.5 * usual > 1.5**2 * strong and usual < 0.1
+    weak, usual, strong = (ratios(NO_MAIDAN, history.LIVING, estrangement_war=one)["crimea_2014"] for one in (1.0, 3.0, 5.0))
+    assert weak > 1.5 * usual and strong < usual < 0.2  # the claim to Crimea stands without the Maidan too
 
 
 def test_the_margin_forgives_a_small_difference_and_no_large_one():
