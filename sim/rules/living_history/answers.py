@@ -56,7 +56,8 @@ def change_in_holdings(world: WorldRows, setting: SettingRows, holder: int, stat
         # A change of its own relation needs no answer, so only the state's distance from the rival counts.
         moved = world.feuds[rival, state].affinity - world.pairs[rival, state].affinity
         side = noticed_turn(setting.parameters[0], moved) - noticed_turn(setting.parameters[0], -moved)
-        side = 0.0 if new_since(world, rival) == world.now[0].day != new_since(world, state) else side  # the rival has moved
+        has_rival_moved = new_since(world, rival) == world.now[0].day != new_since(world, state)
+        side = 0.0 if has_rival_moved or governs_no_land(world, setting, state) else side
         worst, cause = graver(worst, cause, -ally, history.OF_RIVAL_ALLIANCE)
         worst, cause = graver(worst, cause, -base, history.OF_RIVAL_BASE)
         worst, cause = graver(worst, cause, side, history.OF_TURN)

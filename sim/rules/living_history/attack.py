@@ -25,7 +25,7 @@ LONGEST_PEACE = 50.0
 CAUTION = 1.5
 """What a fresh and heavy defeat takes from the log-odds that the loser's next use of force is a war. An assumption."""
 DETERRENT = 3.0
-"""What a great power's bomb, or the lack of a common border, takes from the log-odds that force becomes war. An assumption."""
+"""What a great power's bomb, or the lack of a common border, takes from the log-odds that force costs lives. An assumption."""
 FRIENDSHIP = 3.0
 """What a unit of affinity takes from the log-odds that a state uses force where no land is in dispute. Likewise."""
 COLLAPSED = 0.5
@@ -187,9 +187,11 @@ def motives_of(situation: SituationRow, setting: SettingRows, question: int) -> 
             prospects += coefficients.HOPELESS * situation.land_border * weakness
         restraint -= FRIENDSHIP * situation.friendship
         estranged, hard = p.estrangement_force, p.character_force
-    elif question == history.WAR:
+    else:
+        prospects -= DETERRENT * situation.deterrent
+    if question == history.WAR:
         stakes += p.war_dispute * situation.gravity
-        prospects -= CAUTION * situation.defeat + DETERRENT * situation.deterrent
+        prospects -= CAUTION * situation.defeat
         deterrence, estranged = deterrence_term(p, situation.allies_share, situation.belief), p.estrangement_war
     return (
         fitted_weight(question, history.HABIT),
