@@ -572,6 +572,8 @@ events:
   sevastopol_2014:
     title: "Russia annexes Crimea with Sevastopol, the port of its Black Sea Fleet"
     narrative: "Russia annexed Crimea, and with it the naval port of Sevastopol"
+    presumes: "base_open(sevastopol)"
+    plain_title: "Russia annexes Crimea"
     at: 2014-03-18
     if: '(outcome(crimea_2014) == "frozen_line" or outcome(crimea_2014) == "territory_lost") and hardness(RUS) > -0.5'
     do:

@@ -49,7 +49,7 @@ SETTLEMENTS = translatable({
 ALARMS = translatable({
     history.OF_WAR: "its attack on {victim}", history.OF_ANNEXATION: "its absorption of {victim}",
     history.OF_CONQUEST: "the government that it has imposed on {victim}", history.OF_TURN: "its turn to {victim}",
-    history.OF_EXIT: "its break with the alliance", history.OF_BASE: "the closing of a base",
+    history.OF_EXIT: "its break with the alliance",
     history.OF_RIVAL_ALLIANCE: "its alliance with {victim}", history.OF_RIVAL_BASE: "the base that it gives {victim}",
     history.OF_ARMY: "its troops near the border", history.OF_CHARACTER: "its hard new line",
 }, context="chronicle")  # fmt: skip

@@ -42,7 +42,7 @@ def gains_in(world: WorldRows, setting: SettingRows, holder: int, state: int) ->
     ally = 1.0 if noted.alliance < 0 <= alliance else 0.0
     if alliance < 0 <= noted.alliance and is_in_alliance(world, noted.alliance, holder):
         ally = -1.0
-    return ally, weight_of_bases(world, setting, holder, state) - noted.base
+    return ally, weight_of_bases(world, setting, holder, state) - noted.bases
 
 
 @rule
@@ -57,12 +57,21 @@ def change_in_holdings(world: WorldRows, setting: SettingRows, holder: int, stat
         moved = world.feuds[rival, state].affinity - world.pairs[rival, state].affinity
         side = noticed_turn(setting.parameters[0], moved) - noticed_turn(setting.parameters[0], -moved)
         has_rival_moved = new_since(world, rival) == world.now[0].day != new_since(world, state)
-        side = 0.0 if has_rival_moved or governs_no_land(world, setting, state) else side
+        was_foe = side < 0.0 and world.feuds[holder, state].affinity < 0.0  # and so was not its to lose
+        side = 0.0 if has_rival_moved or was_foe or governs_no_land(world, setting, state) else side
         worst, cause = graver(worst, cause, -ally, history.OF_RIVAL_ALLIANCE)
         worst, cause = graver(worst, cause, -base, history.OF_RIVAL_BASE)
         worst, cause = graver(worst, cause, side, history.OF_TURN)
         total += side - ally - base
     return clamp(total, -1.0, 1.0), cause
+
+
+@rule
+def stake_before(world: WorldRows, setting: SettingRows, holder: int, state: int) -> float:
+    """Return a holder's stake in a state, with the bases and the word of an ally that it may have lost today."""
+    noted = world.feuds[holder, state]
+    word = world.organisations[noted.alliance].credibility if noted.alliance >= 0 else 0.0
+    return max(noted.bases, word, stake_in(world, setting, -1, holder, state))
 
 
 @rule
@@ -84,7 +93,7 @@ def change_in_safety(world: WorldRows, setting: SettingRows, observer: int, stat
     if world.states[observer].great_power == 1 or governs_no_land(world, setting, observer):
         return 0.0, history.NO_ALARM
     government, menace = world.governments[state], menace_of(world, setting, state, observer)
-    army, deed = world.feuds[observer, state].menace - menace, -alarm_of_deed(world, setting, observer, state)
+    army, deed = min(0.0, world.feuds[observer, state].menace - menace), -alarm_of_deed(world, setting, observer, state)
     character = menace * (government.noted_hardness - history.HARDNESS[government.character])
     worst, cause = graver(army, history.OF_ARMY, character, history.OF_CHARACTER)
     return army + character + deed, graver(worst, cause, deed, government.deed)[1]
@@ -108,6 +117,8 @@ def log_answer(world: WorldRows, observer: int, state: int, cause: int, about: i
     elif cause == history.OF_EXIT:
         organisation = world.feuds[observer, state].alliance
         log_event(world, kinds.E_EXIT_RESENTED, who=observer, whom=state, organisation=organisation, value=shift)
+    elif cause == history.OF_BASE:  # no effect says which of the two has closed it, and either may resent that
+        log_event(world, kinds.E_BASE_MISSED, who=observer, whom=state, value=shift)
     else:
         kind = kinds.E_RESENTED if history.OF_TURN <= cause <= history.OF_RIVAL_BASE else kinds.E_ALARMED
         log_event(world, kind, who=observer, whom=state, subject=about, detail=cause, value=shift)
@@ -124,8 +135,8 @@ def weigh_answer(world: WorldRows, setting: SettingRows, observer: int, state: i
     gain = gain if government.deed == history.NO_ALARM else min(0.0, gain)  # what a conqueror inherits is no gift
     safety, danger = change_in_safety(world, setting, observer, state)
     if gain != 0.0:
-        stake = max(world.feuds[observer, state].base, stake_in(world, setting, -1, observer, state))
-        gain *= max(stake, stake_in(world, setting, -1, rival, state)) if gain > 0.0 and rival >= 0 else stake
+        stake = stake_before(world, setting, observer, state)
+        gain *= max(stake, stake_before(world, setting, rival, state)) if gain > 0.0 and rival >= 0 else stake
     is_settled = abs(world.pairs[observer, state].affinity) > SETTLED_AFFINITY
     held, feared = p.exit_resentment * gain, 0.0 if is_settled else p.alarm_affinity * safety
     shift = held + feared if held + feared < 0.0 else 0.0 if is_settled else WELCOME * (held + feared)
@@ -136,7 +147,7 @@ def weigh_answer(world: WorldRows, setting: SettingRows, observer: int, state: i
         government.defected_from = world.states[observer].number if cause == history.OF_EXIT else government.defected_from
     if is_patron(setting, observer):
         outrage = outrage_of(world, setting, observer, state, rival)
-        resented = share(-gain) * resentment(world, setting, observer) if is_noticed else 0.0
+        resented = share(-gain) * resentment(world, setting, observer) if is_noticed and loss != history.OF_BASE else 0.0
         cause, about = (government.deed, government.victim) if outrage > resented else (loss, rival)
         consider_ban(world, setting, observer, state, resented=max(outrage, resented), cause=cause, about=about)
     return shift if is_noticed else 0.0

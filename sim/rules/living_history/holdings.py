@@ -46,7 +46,7 @@ def watch(world: WorldRows, setting: SettingRows, state: int) -> None:
     government.noted_hardness = history.HARDNESS[government.character]
     for observer in range(world.states.shape[0]):
         noted = world.feuds[observer, state]
-        noted.base, noted.alliance = weight_of_bases(world, setting, observer, state), alliance_led(world, observer, state)
+        noted.bases, noted.alliance = weight_of_bases(world, setting, observer, state), alliance_led(world, observer, state)
         noted.menace, noted.affinity = menace_of(world, setting, state, observer), world.pairs[observer, state].affinity
 
 

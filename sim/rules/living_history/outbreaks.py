@@ -6,7 +6,7 @@ from sim.rules.living_history.attack import answer_to, assess, assess_allies, at
 from sim.rules.living_history.borrowed_rows import borrow_rows, return_rows
 from sim.rules.living_history.deterrence import FOREIGN_HAND_IN_RISING
 from sim.rules.living_history.governments import chance_at_home, strongest_cause, uprising_chance
-from sim.rules.living_history.record import unrecorded_at_home, unrecorded_chance
+from sim.rules.living_history.record import has_lost_its_war, unrecorded_at_home, unrecorded_chance
 from sim.rules.living_history.reference import reference_of_attack
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import share
@@ -85,19 +85,10 @@ def is_exhausted(world: WorldRows, first: int, second: int) -> bool:
 
 
 @rule
-def unrecorded_attacks(world: WorldRows, setting: SettingRows, attacker: int, target: int) -> tuple[float, float, float]:
-    """Return the chances of force, a deadly clash and a war that the record does not account for, in `world.situation`.
-
-    It says nothing of the fighting of a state that has left its course. Bloodless incidents are always left to it, because it
-    omits them, and they would pass for effects of the change.
-    """
-    situation = world.situation[0]
-    force, war = attack_chance(situation, setting, history.FORCE), attack_chance(situation, setting, history.WAR)
-    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
-    more_force, is_deadly = unrecorded_chance(world, setting, force, usual_force), answer_to(situation, setting, history.CLASH)
-    if world.governments[attacker].on_course == 0 or world.governments[target].on_course == 0:
-        return force * is_deadly + more_force * (1.0 - is_deadly), force * is_deadly, war
-    return more_force, more_force * is_deadly, unrecorded_chance(world, setting, war, usual_war)
+def unrecorded_war(world: WorldRows, setting: SettingRows, attacker: int, target: int, usual: float) -> float:
+    """Return the chance of the war in `world.situation` that the record, with its `usual` chance, does not account for."""
+    chance = attack_chance(world.situation[0], setting, history.WAR)
+    return chance if has_lost_its_war(world, setting, attacker, target) else unrecorded_chance(world, setting, chance, usual)
 
 
 @rule
@@ -105,14 +96,18 @@ def gravest_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, 
     """Return what the attacker decides on: `WAR`, `CLASH`, `FORCE` or `NO_RISK`. One random number decides all three."""
     attacker, target, situation = opening.first, opening.second, world.situation[0]
     assess(world, setting, attacker, target, dispute)
-    if opening.draw >= attack_chance(situation, setting, history.FORCE):  # none of the chances below is higher
+    force = attack_chance(situation, setting, history.FORCE)
+    if opening.draw >= force:  # none of the chances below is higher
         return history.NO_RISK
-    force, clash, undeterred = unrecorded_attacks(world, setting, attacker, target)
-    if opening.draw < undeterred and not is_exhausted(world, attacker, target):
+    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    force = unrecorded_chance(world, setting, force, usual_force)
+    if opening.draw < unrecorded_war(world, setting, attacker, target, usual_war) and not is_exhausted(world, attacker, target):
         assess_allies(world, setting, attacker, target, dispute, event=-1)
-        if opening.draw < unrecorded_attacks(world, setting, attacker, target)[2]:
+        if opening.draw < unrecorded_war(world, setting, attacker, target, usual_war):
             return history.WAR
-    return history.CLASH if opening.draw < clash else history.FORCE if opening.draw < force else history.NO_RISK
+    if opening.draw >= force:
+        return history.NO_RISK
+    return history.CLASH if opening.draw < force * answer_to(situation, setting, history.CLASH) else history.FORCE
 
 
 @rule
@@ -135,13 +130,14 @@ def may_attack(world: WorldRows, setting: SettingRows, attacker: int, target: in
 @rule
 def note_attack(world: WorldRows, setting: SettingRows, opening: OpeningRow, dispute: int) -> None:
     """Record an occasion for an attack as a question, with the chances that `gravest_attack` gives its options."""
-    attacker, target = opening.first, opening.second
+    attacker, target, situation = opening.first, opening.second, world.situation[0]
     borrow_rows(world)
     assess(world, setting, attacker, target, dispute)
     assess_allies(world, setting, attacker, target, dispute, event=-1)
-    force, clash, war = unrecorded_attacks(world, setting, attacker, target)
-    war = 0.0 if is_exhausted(world, attacker, target) else war
-    clash = max(war, clash)
+    usual_force, usual_war = reference_of_attack(world, setting, attacker, target)
+    force = unrecorded_chance(world, setting, attack_chance(situation, setting, history.FORCE), usual_force)
+    war = 0.0 if is_exhausted(world, attacker, target) else unrecorded_war(world, setting, attacker, target, usual_war)
+    clash = max(war, force * answer_to(situation, setting, history.CLASH))
     legal = 1 << history.NO_RISK
     for risk in range(history.FORCE, history.WAR + 1):
         if can_attack(world, setting, attacker, KINDS[risk], intensity_of(world, opening, risk)):

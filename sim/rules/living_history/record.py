@@ -32,6 +32,24 @@ def unrecorded_chance(world: WorldRows, setting: SettingRows, chance: float, ref
 
 
 @rule
+def has_lost_its_war(world: WorldRows, setting: SettingRows, first: int, second: int) -> bool:
+    """Return True for a changed pair that has missed a recorded war, and has fought none since its date.
+
+    The record then no longer accounts for their chance of war. While its wars come, counting that chance in full would add a
+    second set of wars to them.
+    """
+    if world.governments[first].on_course == 1 and world.governments[second].on_course == 1:
+        return False
+    ended = max(world.feuds[first, second].war_ended_on, world.feuds[second, first].war_ended_on)
+    for event in range(setting.script.shape[0]):
+        war = setting.recorded[event]
+        if war.risk == history.WAR and first in (war.first, war.second) and second in (war.first, war.second):
+            if ended < setting.script[event].at < world.now[0].day and world.events[event].fired == 0:
+                return not is_replaced(world, setting, event)
+    return False
+
+
+@rule
 def recorded_frequency(world: WorldRows, setting: SettingRows, state: int, risk: int) -> float:
     """Return the recorded crises that a state had ahead when it left its course, over the number that the model expected.
 

@@ -36,6 +36,7 @@ from sim.rules.world.pools import end_crisis, open_crisis, open_decision, open_p
 from sim.rules.world.queries import can_attack, in_force, rebels_govern
 from sim.rules.world.rng import L_CODING, derive_key, random_uniform
 from sim.rules.world.row_types import SettingRows
+from sim.rules.world.succession import has_installed
 
 
 @rule
@@ -87,6 +88,9 @@ def can_begin(world, setting, line, event):
         return False
     if step.a == kinds.BORDER_CLASH and world.states[step.b].occupied == 1:
         return False
+    is_recorded = event >= 0 and setting.recorded[event].is_added == 0 and setting.history[0].mode == history.LIVING
+    if step.c >= 0 and is_recorded and has_installed(world, step.c, step.b):
+        return False  # the world's script was written for a government of the target's own
     ground = setting.instructions[line + 2].a
     actor = setting.grounds[ground].actor if ground >= 0 else -1
     if actor >= 0:

@@ -1038,6 +1038,10 @@ E_RESENTED = event(  # `subject` is the rival patron
     "{who} cools towards {whom|another state}[ over {alarm}]",
     detail="alarm",
 )
+E_BASE_MISSED = event(
+    "base missed", "diplomacy",
+    "relations between {who} and {whom|its host} cool over the closing of a base",
+)
 # fmt: on
 
 EVENT_KINDS = tuple(kind.name for kind in EVENTS)

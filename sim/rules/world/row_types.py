@@ -1086,7 +1086,7 @@ class FeudRow:
     ended_on: int
     war_ended_on: int
     affinity: float
-    base: float
+    bases: float
     alliance: int
     menace: float
 

@@ -44,7 +44,11 @@ def variants():
             "liberal": ("2023-05-06", ruler("AFG", "liberal", how="deposed")),
             "moscow liberal": ("2018-05-07", ruler("RUS", "liberal")),
             "moscow placebo": ("2018-05-07", {"leader": {"state": "RUS", "name": "Another"}}),
-            "tashkent hawk": ("2005-05-20", ruler("UZB", "hawk")),
+            "thaw": (
+                "2011-09-24",
+                {"cancel": {"event": "putin_2012"}},
+                {"shift": {"affinity": ["RUS", "USA"], "by": 0.3, "lasting": True}},
+            ),
             "doctrine": ("2013-06-03", invasion("TJK", "UZB", 30000)),
             "georgia": ("1999-06-01", {"join": {"organisation": "CSTO", "state": "GEO"}}),
             "no 11 september": ("2001-08-20", {"cancel": {"event": "september_11_2001"}}),
@@ -95,14 +99,14 @@ def test_free_history_begins_from_the_record_and_can_reach_the_war_in_ukraine():
     assert np.mean(fought) >= 0.3 and any(taken) and all(war for war, land in zip(fought, taken, strict=True) if land)
 
 
-def test_a_changed_state_has_attacks_of_its_own_and_unrelated_pairs_keep_their_record():
-    def attacks(keys, *parties):
-        rows = np.concatenate([variants().run(keys, seed, "2019-12-31")[1] for seed in SEEDS[:10]])
-        own = rows[(rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0) & (rows["detail"] <= history.WAR)]
-        return sum(np.isin(own[side], [*map(state, parties)]).sum() for side in ("who", "whom"))
+def test_a_changed_pair_that_misses_a_recorded_war_has_its_own_and_unrelated_pairs_keep_their_record():
+    def wars(keys, *parties):
+        rows = np.concatenate([variants().run(keys, seed, "2024-12-31")[1] for seed in SEEDS])
+        own = rows[(rows["kind"] == kinds.E_RISK_WEIGHED) & (rows["subject"] < 0) & (rows["detail"] == history.WAR)]
+        return np.isin(own["whom"], [*map(state, parties)]).sum()
 
-    assert attacks(["tashkent hawk"], "UZB") >= 10 + attacks([], "UZB")
-    assert attacks(["tashkent hawk"], "ARM", "GEO", "UKR") <= attacks([], "ARM", "GEO", "UKR") + 1
+    assert wars(["thaw"], "UKR") >= 2 and wars([], "UKR") == wars(["moscow placebo"], "UKR") == 0
+    assert wars(["thaw"], "KGZ", "TJK", "UZB", "ARM") <= wars([], "KGZ", "TJK", "UZB", "ARM") + 2
 
 
 def test_friends_seldom_clash_and_a_great_power_deters_war():

@@ -21,7 +21,7 @@ from sim.scenario.load import load
 pytestmark = pytest.mark.extended
 
 SEEDS = range(1, 13)
-REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_RESENTED, kinds.E_COURTED)
+REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_RESENTED, kinds.E_BASE_MISSED, kinds.E_COURTED)
 
 
 def leave(organisation, *states):
@@ -228,7 +228,7 @@ def answers(key, until, **parameters):
 @pytest.mark.parametrize(
     ("key", "until", "line"),
     [
-        ("closure", "2019-06-05", "Russia cools towards Armenia over the closing of a base"),
+        ("closure", "2019-06-05", "between Russia and Armenia cool over the closing of a base"),
         ("nato", "2011-03-04", "Russia cools towards Ukraine over its alliance with the United States"),
         ("army", "2016-03-04", "back from Turkmenistan, alarmed by its troops near the border"),
         ("hawk", "2016-03-04", "back from Uzbekistan, alarmed by its hard new line"),
@@ -242,7 +242,7 @@ def test_a_state_answers_what_it_holds_or_fears_whichever_effect_has_changed_it(
 def test_an_answer_grows_with_what_is_lost_and_a_placebo_draws_none():
     def loss(key, **parameters):
         rows = answers(key, "2019-06-05", **parameters)
-        return -rows["value"][rows["kind"] == kinds.E_RESENTED].sum()
+        return -rows["value"][rows["kind"] == kinds.E_BASE_MISSED].sum()
 
     assert loss("closure") > loss("small closure") and loss("closure", exit_resentment=0.6) == pytest.approx(2 * loss("closure"))
     assert not len(answers("placebo", "2016-03-04"))

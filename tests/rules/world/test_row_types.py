@@ -5,13 +5,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import numpy as np
 import pytest
 
 from sim.rules.compiler.ffi import kind_of_annotation
 from sim.rules.compiler.sources import PACKAGE
 from sim.rules.engine.write_row_types import TARGET, module_source, row_name
 from sim.rules.world.fields import Table, real
-from sim.rules.world.layout import Setting, World
+from sim.rules.world.layout import SETTING, WORLD, Setting, World
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 CORRECT = """
@@ -108,3 +109,8 @@ def test_two_tables_cannot_share_a_row_type():
 def test_a_field_cannot_be_named_like_a_keyword():
     with pytest.raises(ValueError, match="field 'from' of table roads"):
         module_source({"World": [Table("roads", ("1",), "", (real("from", "", "0..1", ""),))]})
+
+
+def test_no_field_is_hidden_by_an_attribute_of_numpy_s_rows():
+    """Plain Python would read the attribute, such as `base`, where compiled code reads the field."""
+    assert not [field.name for table in (*WORLD, *SETTING) for field in table.fields if hasattr(np.void, field.name)]

@@ -20,7 +20,7 @@ from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import EventEntry
 
 Data = dict[str, Any]
-REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_RESENTED, kinds.E_TRADE_BANNED, kinds.E_COURTED)
+REACTIONS = (kinds.E_ALARMED, kinds.E_EXIT_RESENTED, kinds.E_RESENTED, kinds.E_BASE_MISSED, kinds.E_TRADE_BANNED, kinds.E_COURTED)
 CHAIN = (kinds.E_VOTE, kinds.E_ANSWERED, kinds.E_ARRIVED, kinds.E_OUTCOME, kinds.E_CHOSEN)
 """The rows that show whether a change is read. So do new crises, falls, and moves of a seat in the organisation in focus."""
 NOTICED = 0.05

@@ -57,7 +57,7 @@ class Question(NamedTuple):
     def is_made_up_for(self, moment: Moment) -> bool:
         """Return whether a recorded event is often missing while the question still comes true, by another."""
         is_missing = moment.kind in ("gone", "rarer") and moment.about[0] in self.about
-        return is_missing and self.outcome.first > 0.5 and moment.size - self.outcome.size > 2 * NOTABLE
+        return is_missing and self.outcome.first > 0.5 and moment.size - self.outcome.size > NOTABLE
 
 
 def compared_questions(

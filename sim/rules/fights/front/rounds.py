@@ -232,14 +232,12 @@ def must_decide(world: WorldRows, theatre: int) -> bool:
 def hold_round(world: WorldRows, setting: SettingRows, theatre: int, seed: int | np.uint64) -> None:
     """If they `must_decide` today, let the defender and then the invader do so, unless a player leads it.
 
-    A defender that `may_give_in` does not wait for the first round. `seed` is that of the run or the rollout.
+    `seed` is that of the run or the rollout.
     """
     invader = world.theatre_sides[theatre, words.CHALLENGER]
     if invader.has_escalated == 1:
         invader.has_escalated = 0
         call_wave(world, setting, theatre, largest_call_up(world, setting, theatre, words.CHALLENGER))
-    has_lost_town = world.theatres[theatre].captured_on == world.now[0].day - 1
-    deciders = 2 if must_decide(world, theatre) else 1 if has_lost_town and may_give_in(world, theatre) else 0
-    for side in range(deciders):
+    for side in range(2 if must_decide(world, theatre) else 0):
         if world.theatre_sides[theatre, side].is_led == 0:
             decide(world, setting, theatre, side, seed)

@@ -72,7 +72,7 @@ FEUDS = Table(
         integer("ended_on", "0..", "day on which it did", "day"),
         integer("war_ended_on", "0..", "day on which its latest war ended; 0 for never", "day"),
         real("affinity", "index", "", "their affinity"),
-        real("base", "index", UNIT, "the weight of its bases there"),
+        real("bases", "index", UNIT, "the weight of its bases there"),
         index("alliance", "the alliance in which it led the second"),
         real("menace", "share", UNIT, "the share of the second's troops near its border in the strength of both"),
     ),
