@@ -14,11 +14,11 @@ from sim.narration.choices import option_index, scripted_choice
 from sim.narration.names import sentence_case
 from sim.narration.standoffs import REACTION_MEANINGS, REACTIONS, is_reaction
 from sim.rules.compiler import call
-from sim.rules.dynamics.patron_price import waives_price
 from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.orders.prices import open_crisis_index
 from sim.rules.vocab import kinds
 from sim.rules.world.crises.patrons import patron_of_war
+from sim.rules.world.crises.stakes import waives_price
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import translate, translate_message, translate_plural
 

@@ -6,7 +6,7 @@ flag and the other contingents, but not the patron. Its troops are an expedition
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.dynamics.logistics import dispatch
-from sim.rules.dynamics.patron_price import LEAST_PRICE, ask_price, lift_caveat, pay_price, price_of_help, waives_price
+from sim.rules.dynamics.patron_price import LEAST_PRICE, ask_price, lift_caveat, pay_price, price_of_help
 from sim.rules.dynamics.staying import end_lapsed_force, force_awaiting
 from sim.rules.vocab import deeds, kinds
 from sim.rules.vocab.contingents import (
@@ -27,6 +27,7 @@ from sim.rules.world.crises.expeditions import count_troops, is_own_help, open_o
 from sim.rules.world.crises.memory import remember_troops
 from sim.rules.world.crises.patrons import ask_for_own_help, is_patron_deciding, most_own_help, patron_to_ask
 from sim.rules.world.crises.rounds import appease
+from sim.rules.world.crises.stakes import waives_price
 from sim.rules.world.forces import order_home
 from sim.rules.world.military.arrivals import extend_flow
 from sim.rules.world.military.belligerents import fighters_in, fighters_sent, is_fighting_force

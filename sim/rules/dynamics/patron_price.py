@@ -12,7 +12,6 @@ from sim.rules.vocab.calendars import FULL
 from sim.rules.vocab.contingents import GUARD_ONLY, NO_CAVEAT
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.patrons import NO_OR_YES, share_of_help
-from sim.rules.world.crises.stakes import stake_in
 from sim.rules.world.deals import add_favour
 from sim.rules.world.gauges import charge_gauges
 from sim.rules.world.lasting import DEPENDENCE, shift_baseline
@@ -25,12 +24,6 @@ APPLAUSE = 0.4
 """The office that a patron gains for each point of independence that its ally gives up. An assumption."""
 PAID_OFF = 6.0
 """The favours that a unit of dependence pays off, so that a usual price halves the gratitude for troops. An assumption."""
-
-
-@rule
-def waives_price(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron: int) -> bool:
-    """Return True if a patron's own stake in its ally is reason enough to come."""
-    return stake_in(world, setting, crisis.organisation, patron, crisis.target) >= setting.parameters[0].price_waived_stake
 
 
 @rule

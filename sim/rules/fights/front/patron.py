@@ -14,12 +14,12 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.crises.patrons import patron_of_war
 from sim.rules.world.crises.rounds import is_round
-from sim.rules.world.crises.stakes import stake_in
+from sim.rules.world.crises.stakes import stake_in, waives_price
 from sim.rules.world.journeys import staging_state
 from sim.rules.world.military.arrivals import extend_flow
 from sim.rules.world.military.belligerents import fighters_sent, free_for_war
 from sim.rules.world.military.reach import relief_from
-from sim.rules.world.pools import deployment_slot
+from sim.rules.world.pools import crisis_slot, deployment_slot
 from sim.rules.world.queries import strength
 from sim.rules.world.row_types import FormationRow, SettingRows, WorldRows
 
@@ -104,7 +104,9 @@ def expect_raise(world: WorldRows, setting: SettingRows, theatre: int, seed: int
     troops = troops_to_raise(world, setting, theatre, seed)
     if troops <= 0.0 or world.states[contest.patron].played == 1:
         return
-    if world.theatre_sides[theatre, words.HOLDER].is_led == 1 and contest.patron_stake < setting.parameters[0].price_waived_stake:
+    crisis = crisis_slot(world, contest.crisis)
+    is_free = crisis >= 0 and waives_price(world, setting, world.crises[crisis], contest.patron)
+    if world.theatre_sides[theatre, words.HOLDER].is_led == 1 and not is_free:
         return
     for index in range(words.FIRST[2], words.FIRST[3]):
         guest = world.formations[theatre, index]

@@ -7,7 +7,7 @@ from sim.rules.vocab.calendar import DAYS_IN_YEAR
 from sim.rules.world.crises.expeditions import is_scripted_expedition
 from sim.rules.world.pools import crisis_slot
 from sim.rules.world.queries import is_member
-from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.row_types import CrisisRow, SettingRows, WorldRows
 
 
 @rule
@@ -37,12 +37,24 @@ def weight_of_bases(world: WorldRows, setting: SettingRows, holder: int, host: i
 
 
 @rule
-def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
-    """Return what a state has at stake in another, from 0 to 1. Any one of the four grounds can make it complete."""
+def stake_in_ties(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
+    """Return `stake_in` without the garrison."""
     tie = max(world.pairs[state, ally].dependence, world.pairs[ally, state].dependence)
     border = setting.parameters[0].stake_of_border * setting.roads[state, ally].neighbours
-    bases, word = weight_of_bases(world, setting, state, ally), word_given(world, setting, organisation, state, ally)
-    return 1.0 - (1.0 - tie) * (1.0 - border) * (1.0 - bases) * (1.0 - word)
+    return 1.0 - (1.0 - tie) * (1.0 - border) * (1.0 - word_given(world, setting, organisation, state, ally))
+
+
+@rule
+def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
+    """Return what a state has at stake in another, from 0 to 1. Any one of the four grounds can make it complete."""
+    ties = stake_in_ties(world, setting, organisation, state, ally)
+    return ties + (1.0 - ties) * weight_of_bases(world, setting, state, ally)
+
+
+@rule
+def waives_price(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron: int) -> bool:
+    """Return True if a patron's own stake in its ally is reason enough to come. Its garrison, which is also a hold, is not."""
+    return stake_in_ties(world, setting, crisis.organisation, patron, crisis.target) >= setting.parameters[0].price_waived_stake
 
 
 @rule
