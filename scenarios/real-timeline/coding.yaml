@@ -357,8 +357,8 @@ disputes:
       delimited: true
       arose: {day: 1992-05-21, over: "Crimea, Sevastopol and the Kerch Strait"}
       why: >-
-        Russia's parliament declared the transfer of Crimea void on 21 May 1992. The treaties of 1997 and 2003 left the Kerch Strait
-        undivided, so by the rule they did not end the quarrel; coded with hindsight
+        Russia's parliament declared the transfer of Crimea void on 21 May 1992. The treaties of 1997 and 2003 left the Kerch
+        Strait undivided, so by the rule they did not end the quarrel; coded with hindsight
     - {id: belarus-ukraine, between: [BLR, UKR], over: Russian use, class: border, delimited: true}
     - {id: vorukh, between: [KGZ, TJK], over: undemarcated, class: border, delimited: false}
     - {id: fergana-kyrgyz-uzbek, between: [KGZ, UZB], over: Fergana, class: border, delimited: false}

@@ -255,6 +255,7 @@ def test_every_key_that_holds_an_id_is_a_reference():
     defines |= {("map", "borders", KEY), ("map", "lands", KEY)}
     defines |= {("force", "station")}  # the lever looks it up: tests/scenario/test_treaty_levers.py
     defines |= {("bases", "*", "piece")}  # `check_bases` looks it up: tests/scenario/bad/base_on_undeclared_land.yaml
+    defines |= {("disputes", "*", "piece"), ("questions", "*", "recorded_by")}  # `check_disputes` and `check_history` warn
     # `check_history` (sim/scenario/validation/risks.py) only warns of unknown ids under `patrons`, `risk` and `explains`, and
     # those under `reference` are ignored. This is deliberate: a variant that removes a state must still load.
     lenient = (("patrons",), ("reference",), ("events", "*", "risk"), ("events", "*", "explains"))

@@ -18,8 +18,6 @@ from sim.rules.world.troops import side_helped
 
 DRAW_REACTION = 56
 """RNG index, within a turn, for the attacker's reaction in a forecast."""
-HOPELESS = 0.01
-"""The chance of troops below which no war waits for a council's answer. An assumption."""
 
 
 @rule
@@ -82,10 +80,9 @@ def awaits_allies(world: WorldRows, theatre: int) -> bool:
     contest = world.theatres[theatre]
     if contest.offer == words.BOTH_OFFER:  # a ceasefire that both governments have asked for waits for nobody
         return False
-    is_open = contest.reacts_on != 0 and (contest.reacts_on < NEVER or contest.feared >= HOPELESS)
     if has_lost_capital(world, theatre):  # the council still answers, but its troops would be too late
-        return is_open
-    return is_open or world.now[0].day < first_relief(world, theatre) < NEVER or is_mustering(world, contest)
+        return contest.reacts_on != 0
+    return contest.reacts_on != 0 or world.now[0].day < first_relief(world, theatre) < NEVER or is_mustering(world, contest)
 
 
 @rule

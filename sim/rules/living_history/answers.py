@@ -143,7 +143,7 @@ def weigh_answer(world: WorldRows, setting: SettingRows, observer: int, state: i
     is_noticed = abs(shift) >= NOTICED
     if is_noticed:
         cause, about = (loss, rival) if held < feared else (danger, government.victim)
-        log_answer(world, observer, state, cause, about, shift)
+        log_answer(world, observer, state, cause=cause, about=about, shift=shift)
         government.defected_from = world.states[observer].number if cause == history.OF_EXIT else government.defected_from
     if is_patron(setting, observer):
         outrage = outrage_of(world, setting, observer, state, rival)

@@ -37,10 +37,14 @@ def is_fought_by_attacker(world: WorldRows, crisis: CrisisRow) -> bool:
 
 @rule
 def await_answer(world: WorldRows, setting: SettingRows, crisis: int) -> None:
-    """If troops have just been requested, note the chance that the attacker gives them, and let it wait for the answer."""
+    """If troops have just been requested, note the chance that the attacker gives them, and let it wait for the answer.
+
+    It does not wait for a council that it leads itself, whose answer is known.
+    """
     record = world.crises[crisis]
     contest = world.theatres[record.theatre]
-    if contest.reacts_on == 0 and is_troops(record.sought) and record.granted < kinds.PEACEKEEPERS:
+    is_hopeless = record.organisation >= 0 and world.organisations[record.organisation].leading == record.aggressor
+    if contest.reacts_on == 0 and not is_hopeless and is_troops(record.sought) and record.granted < kinds.PEACEKEEPERS:
         if is_before_council(world, record.serial) and record.appeal != kinds.APPEAL_DECIDING:
             contest.reacts_on = NEVER
             contest.feared = belief_in_help(

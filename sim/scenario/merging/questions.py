@@ -29,7 +29,7 @@ def drop_unanswerable_questions(written: MergedSource, layers: Sequence[MergedSo
     for section in NAMED:
         gone |= set().union(*(_ids(layer, section) for layer in layers)) - _ids(written, section)
     for name, question in inherited:
-        if gone & words_in(question.get("expression")):
+        if gone & (words_in(question.get("expression")) | {str(question.get("recorded_by"))}):
             written.drop(("questions", name))
 
 

@@ -100,6 +100,10 @@ def check_history(review: ValidationContext) -> None:
     Most are warnings: a variant may have changed what an inherited event refers to, and must still be built.
     """
     scenario, reference = review.scenario, review.scenario.reference
+    for name, question in scenario.questions.items():
+        if question.recorded_by is not None and question.recorded_by not in scenario.events:
+            path = ("questions", name, "recorded_by")
+            review.warn("bad-conditioned", path, f"there is no event {question.recorded_by}", "correct the id, or remove the key")
     if scenario.history != "living":
         return
     if reference is not None:

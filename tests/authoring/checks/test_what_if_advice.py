@@ -180,8 +180,8 @@ def test_a_misspelt_id_comes_before_a_title_and_one_shared_word_is_no_match():
     with_event(f"when: has_nukes(BET), {NOTHING}"),
     MINIMAL.replace("    democracy: 0.6\n", "    democracy: 0.6\n    nuclear_power: true\n"),
 ], ids=range(5))  # fmt: skip
-def test_nuclear_words_are_told_that_there_is_no_deterrence(text):
-    assert "no nuclear deterrence" in only_fault(text).suggestion
+def test_nuclear_words_are_told_what_stands_for_them(text):
+    assert "a nuclear power is a `great_power`" in only_fault(text).suggestion
 
 
 @pytest.mark.parametrize("text", [

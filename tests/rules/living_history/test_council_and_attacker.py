@@ -119,8 +119,7 @@ def test_a_refusal_that_the_attacker_expected_leaves_the_fight_as_it_would_be_wi
     pairs = [(history(hopeless, seed), history(silent, seed)) for seed in SEEDS]
     held = [(refused, alone) for refused, alone in pairs if refused.has(kinds.E_REJECTED) and refused.has(kinds.E_ATTACKER_HELD)]
     assert len(held) >= len(SEEDS) / 2
-    unmoved = held + [(refused, alone) for refused, alone in pairs if not refused.has(kinds.E_REJECTED)]  # it did not wait
-    assert share(unmoved, lambda pair: pair[0].end[0] == pair[1].end[0]) >= 0.9
+    assert share(held, lambda pair: pair[0].end[0] == pair[1].end[0]) >= 0.9
 
 
 def test_troops_make_the_attacker_withdraw_and_a_ruling_without_troops_does_not():
@@ -129,7 +128,7 @@ def test_troops_make_the_attacker_withdraw_and_a_ruling_without_troops_does_not(
     helped, named = ([history(start, seed, vote=kinds.YES) for seed in SEEDS] for start in (armed, unarmed))
     assert share(helped, lambda one: one.has(kinds.E_ATTACKER_WITHDREW)) > 0.3
     assert all(one.end[0] == words.HELD_OUT for one in helped if one.has(kinds.E_ATTACKER_WITHDREW))
-    assert share(named, lambda one: one.has(kinds.E_UPHELD)) > 0.8  # no war waits for allies without an army
+    assert share(named, lambda one: one.has(kinds.E_UPHELD)) > 0.9
     assert not any(one.has(kinds.E_ATTACKER_WITHDREW) for one in named)
 
 

@@ -74,6 +74,7 @@ GOOD = {
     "overthrown(ARD) or lost_land(ARD) or soldiers_lost(ARD) > 0 or departures(PACT) > 0": False,
     "fight_troops + fight_ground_lost + fight_ground_taken + fight_army_lost + fight_deaths > 0": False,
     "fight_soldiers_lost(ARD) > 0": False,
+    "invaders(ARD, BOR) == 0 and not installed(ARD, BOR)": True,
     "troops_sent(ARD, BOR) + troops_hosted(BOR) == 0 and place_held(ford)": True,
     "troops_allowed(PACT, attack) and not by_ballot(PACT, use_of_force) and clause(PACT, no_exit) == 0": True,
     "chairs(ARD, PACT)": True,

@@ -8,10 +8,10 @@ def gdp(state: str, *changes: str) -> str:
     return ", ".join(f"shift: {{gdp: {state}, by: {change}}}" for change in changes)
 
 
-@pytest.mark.parametrize(("changes", "share"), [(["-50%"], 0.5), (["-50%", "100%"], 1), (["100%"], 1), (["100%", "-75%"], 0.5)])
-def test_lift_and_contributions_shrink_and_recover_with_the_economy(changes: list[str], share: float) -> None:
+@pytest.mark.parametrize(("changes", "share"), [(["-50%"], 0.5), (["-50%", "100%"], 1), (["100%"], 2), (["100%", "-75%"], 0.5)])
+def test_lift_and_contributions_follow_the_economy(changes: list[str], share: float) -> None:
     run = Run(SEA + ARMY, gdp("BIG", *changes)).without_ministers().until("2001-02-01")
-    assert run["lift(BIG)"] == pytest.approx(4 * share)
+    assert run["lift(BIG)"] == pytest.approx(4 * min(1, share))  # a boom builds no ships
     assert run["income(union)"] == pytest.approx(80 * share + 20)
     assert (run["stock(cay-fuel)"] == 0) == (run["funded(union)"] < 1) == (share < 1)
 

@@ -306,6 +306,7 @@ def test_what_is_stored_nowhere_is_computed_each_week_or_when_the_chronicle_has_
         "home_meter",
         "trust_meter",
         *("place_held", "troops_sent", "troops_hosted", "departures", "by_ballot", "troops_allowed", "clause"),
+        *("invaders", "installed"),
         *("pledge_owed", "pledge_kept", "pledge_broken", "motion_passed"),
     }
 

@@ -143,8 +143,12 @@ def _may_inherit(view: LintContext, state: str) -> bool:
 
 
 def _fought_over(view: LintContext) -> set[tuple[Any, Any]]:
-    """Return the (state, piece) pairs where the piece is tied to a location of a crisis that the state is a party to."""
-    return {
+    """Return the (state, piece) pairs where the piece is tied to a location of a crisis that the state is a party to.
+
+    So is a piece that the state claims in a dispute.
+    """
+    claimed = {(dispute.between[0], dispute.piece) for dispute in view.scenario.disputes.values()}
+    return claimed | {
         (body.get(party), place.get("piece"))
         for path, body in view.of_all_events
         if path[-1] == "crisis"
