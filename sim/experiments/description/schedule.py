@@ -14,7 +14,9 @@ WHEN = {
     "is_scripted and is_living": "with living history, when a scripted event is due",
     "is_living and now.next_dated > dated": "with living history, after dated events",
     "now.election_due <= today": "with living history, when an elected term ends",
-    "is_living and (now.history_heard < now.chronicle_written or now.is_watching == 1)": "with living history, when anything has happened",
+    "is_living and (now.history_heard < now.chronicle_written or now.is_watching == 1)": (
+        "with living history, when anything has happened"
+    ),
     "is_week": "on Mondays",
     "is_month and has_clauses(world)": "on the first of a month, if the scenario declares clauses",
     "(is_busy or is_month) and has_clauses(world)": "monthly and on busy days, if the scenario declares clauses",

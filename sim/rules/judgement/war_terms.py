@@ -10,7 +10,7 @@ from sim.rules.judgement.position import is_truce
 from sim.rules.judgement.terms import is_troops, is_war
 from sim.rules.vocab import deeds
 from sim.rules.vocab.arithmetic import clamp, log, ratio, share
-from sim.rules.world.crises.stakes import stake_in
+from sim.rules.world.crises.stakes import stake_in_war
 from sim.rules.world.military.at_hand import defenders_in, might_of, might_of_allies, stands_by
 from sim.rules.world.military.reach import invaders_in, relief_from_allies
 from sim.rules.world.pools import crisis_slot
@@ -113,7 +113,7 @@ def stake_and_price(
     stake discounts the danger, but never below the fear of a member that only votes.
     """
     p, enemy = setting.parameters[0], crisis.aggressor
-    foe, stake = strength(world, enemy), stake_in(world, setting, organisation, state, crisis.target)
+    foe, stake = strength(world, enemy), stake_in_war(world, setting, organisation, state, crisis)
     enemies = foe + might_of_allies(world, setting, -1, enemy, crisis.target)
     danger = danger_of(world, setting, organisation, state, crisis, enemies=enemies) * (1.0 - stake)
     price = p.vote_entrapment * weight * max(danger, ratio(foe, foe + strength(world, state)))

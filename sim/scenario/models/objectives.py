@@ -130,7 +130,7 @@ class QuestionEntry(Strict):
         "`end`, but `ever` for a condition that needs a war, a crisis or troops, unless the title speaks of the end",
     )
     recorded_by: Identifier | None = Field(
-        None, description="the event that makes it true in the record, so that an answer does not tell the two as separate news"
+        None, description="the event that makes it true in the record, so that an answer does not report the two as separate news"
     )
 
     def speaks_of_end(self, last: date) -> bool:

@@ -51,7 +51,8 @@ def facts_of(fork, voter):
         "tie": max(pairs["dependence"][target], world.pairs["dependence"][target, voter]),
         "garrison": world.bases["personnel"][
             (world.bases["holder"] == voter) & (world.bases["host"] == target) & (world.bases["status"] == kinds.BASE_OPEN)
-        ].sum(),
+        ].sum()
+        * (crisis["delimited"] == crisis["treaty_territory"] == 1),
         "is_neighbour": roads["neighbours"][voter, target],
         "other_allies": might[allies].sum() - might[voter],
         "great_power_risk": states["great_power"][attacker] or 0.5 * (states["great_power"][friends].any() and not is_great),

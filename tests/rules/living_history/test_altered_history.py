@@ -11,9 +11,10 @@ from rules.living_history.variants import Variants
 from sim.rules.compiler import call
 from sim.rules.engine.run import Run
 from sim.rules.living_history.attack import assess, attack_chance
+from sim.rules.living_history.deterrence import imagine_attack
 from sim.rules.vocab import history, kinds
 from sim.rules.world.budgets import contribution_of
-from sim.rules.world.crises.stakes import stake_in
+from sim.rules.world.crises.stakes import stake_in, stake_in_war
 from sim.rules.world.disputes import dispute_between
 from sim.rules.world.military.belligerents import at_war_with
 from sim.scenario.load import load, load_text
@@ -158,12 +159,14 @@ def test_a_new_government_weighs_the_war_by_its_character():
     assert (liberal < hawk).mean() > 0.5 and (liberal > hawk).mean() < 0.15
 
 
-def test_a_garrison_adds_to_a_patron_s_stake():
+def test_a_garrison_adds_to_a_patron_s_stake_in_an_invasion_and_not_in_a_fight_over_a_border():
     run = variants().run([], 1, "2013-01-01")[0]
-    world, pair = run.space.world, (state("RUS"), state("TJK"))
-    with_base = call(stake_in, world, run.setting, -1, *pair)
-    world.bases["status"] = kinds.BASE_CLOSED
-    assert 1.0 - with_base < 0.5 * (1.0 - call(stake_in, world, run.setting, -1, *pair))
+    world, russia = run.space.world, state("RUS")
+    crisis = world.crises[call(imagine_attack, world, state("UZB"), state("TJK"), 0.7, 0.8, 1, 1)]
+    without = call(stake_in, world, run.setting, -1, russia, state("TJK"))
+    assert 1.0 - call(stake_in_war, world, run.setting, -1, russia, crisis) < 0.5 * (1.0 - without)
+    crisis["delimited"] = 0
+    assert call(stake_in_war, world, run.setting, -1, russia, crisis) == without
 
 
 def test_the_fighting_decides_when_a_lonely_war_ends():

@@ -14,7 +14,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.world.crises.patrons import patron_of_war
 from sim.rules.world.crises.rounds import is_round
-from sim.rules.world.crises.stakes import stake_in, waives_price
+from sim.rules.world.crises.stakes import stake_in_war, waives_price
 from sim.rules.world.journeys import staging_state
 from sim.rules.world.military.arrivals import extend_flow
 from sim.rules.world.military.belligerents import fighters_sent, free_for_war
@@ -47,7 +47,7 @@ def note_patron(world: WorldRows, setting: SettingRows, theatre: int, crisis: in
         sent + strength(world, patron) * free_for_war(world, setting, patron, record.aggressor),
     )
     contest.patron_first = contest.patron_first if contest.has_patron_raised == 1 else max(contest.patron_first, sent)
-    contest.patron_stake = stake_in(world, setting, record.organisation, patron, record.target)
+    contest.patron_stake = stake_in_war(world, setting, record.organisation, patron, record)
     if not is_cut_off(world, theatre) or staging_state(world, setting, patron, record.target) >= 0:
         contest.patron_lift = relief_from(world, setting, record.organisation, patron, record.target)
 

@@ -3,7 +3,7 @@
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import contingents, deeds, kinds
 from sim.rules.vocab.arithmetic import ratio, share
-from sim.rules.world.crises.stakes import stake_in
+from sim.rules.world.crises.stakes import stake_in_war
 from sim.rules.world.military.at_hand import stands_by
 from sim.rules.world.military.belligerents import fighters_in, fighters_sent, fights_at_home, free_for_war, is_fighting_force
 from sim.rules.world.military.reach import relief_from
@@ -28,7 +28,7 @@ def is_invasion(setting: SettingRows, crisis: CrisisRow) -> bool:
 def most_own_help(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron: int) -> float:
     """Return the most troops that a patron would have in a war: what it can carry, within its stake's share of its free army."""
     spare = strength(world, patron) * free_for_war(world, setting, patron, crisis.aggressor)
-    spare *= stake_in(world, setting, crisis.organisation, patron, crisis.target)
+    spare *= stake_in_war(world, setting, crisis.organisation, patron, crisis)
     return setting.parameters[0].own_help * min(spare, relief_from(world, setting, crisis.organisation, patron, crisis.target))
 
 

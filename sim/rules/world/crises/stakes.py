@@ -37,24 +37,25 @@ def weight_of_bases(world: WorldRows, setting: SettingRows, holder: int, host: i
 
 
 @rule
-def stake_in_ties(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
-    """Return `stake_in` without the garrison."""
+def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
+    """Return what a state has at stake in another, from 0 to 1. Any one of the three grounds can make it complete."""
     tie = max(world.pairs[state, ally].dependence, world.pairs[ally, state].dependence)
     border = setting.parameters[0].stake_of_border * setting.roads[state, ally].neighbours
     return 1.0 - (1.0 - tie) * (1.0 - border) * (1.0 - word_given(world, setting, organisation, state, ally))
 
 
 @rule
-def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: int, ally: int) -> float:
-    """Return what a state has at stake in another, from 0 to 1. Any one of the four grounds can make it complete."""
-    ties = stake_in_ties(world, setting, organisation, state, ally)
-    return ties + (1.0 - ties) * weight_of_bases(world, setting, state, ally)
+def stake_in_war(world: WorldRows, setting: SettingRows, organisation: int, state: int, crisis: CrisisRow) -> float:
+    """Return `stake_in` the target of an attack, with the state's garrison there. A fight over a border spares that."""
+    stake = stake_in(world, setting, organisation, state, crisis.target)
+    is_in_danger = crisis.kind == kinds.AGGRESSION and crisis.treaty_territory == 1 and crisis.delimited == 1
+    return stake + (1.0 - stake) * weight_of_bases(world, setting, state, crisis.target) if is_in_danger else stake
 
 
 @rule
 def waives_price(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron: int) -> bool:
     """Return True if a patron's own stake in its ally is reason enough to come. Its garrison, which is also a hold, is not."""
-    return stake_in_ties(world, setting, crisis.organisation, patron, crisis.target) >= setting.parameters[0].price_waived_stake
+    return stake_in(world, setting, crisis.organisation, patron, crisis.target) >= setting.parameters[0].price_waived_stake
 
 
 @rule
@@ -66,4 +67,6 @@ def stake_in_force(world: WorldRows, setting: SettingRows, force: int, state: in
     organisation, crisis = deployment.organisation, crisis_slot(world, deployment.crisis)
     if organisation < 0 and crisis >= 0:
         organisation = world.crises[crisis].organisation
+    if crisis >= 0 and world.crises[crisis].target == deployment.host:
+        return stake_in_war(world, setting, organisation, state, world.crises[crisis])
     return stake_in(world, setting, organisation, state, deployment.host)
