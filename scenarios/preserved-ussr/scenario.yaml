@@ -90,7 +90,7 @@ history: living
 span: {from: 1991-12-09, to: 2024-12-31}
 focus: CSTO
 watch:
-  seed: 722
+  seed: 5350
   news: [empty-till, "*-mutiny", second-putsch, national-armies, one-army, rouble-zone-ends, election-held, union-ends]
   course: >-
     not flag(union-ended) and variable(deployments) >= 2 and members(CSTO) == 6 and member(RUS, CSTO) and member(ARM, CSTO)

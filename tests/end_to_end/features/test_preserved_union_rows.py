@@ -156,7 +156,7 @@ def test_shared_intelligence_makes_attacks_rarer() -> None:
 
 def test_the_operation_against_drugs_seizes_some() -> None:
     for real, none in with_an_alliance(
-        branches(UNION, "1998-05-01", [as_it_was, without("channel_1998")], "2006-01-01", seeds=3)
+        branches(UNION, "1998-05-01", [as_it_was, without("channel_1998")], "2006-01-01", seeds=5)
     ):
         assert real.told(kinds.E_SEIZED)["value"].sum() > 0 and len(none.told(kinds.E_SEIZED)) == 0
 

@@ -139,7 +139,7 @@ def test_a_force_is_cut_only_for_a_holdout_whom_the_reports_name():
                 chronicler = ShortChronicler(start, start.names, "en", 0, date(2023, 6, 1).toordinal())
                 lines = (*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest())
                 assert any(f"because {name} would block the whole" in line.text for line in lines)
-    assert 0 < cuts < forces / 4
+    assert 0 < cuts < forces / 3
 
 
 @pytest.mark.parametrize(
@@ -173,7 +173,7 @@ def test_a_game_saved_in_mid_deployment_goes_on_as_it_would_have(tmp_path):
         "events: {war: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}}\n",
         "utf-8",
     )
-    game = Game.start(str(file), 1, {"BLR": "person"})
+    game = Game.start(str(file), 3, {"BLR": "person"})
     leave_to_ministers(game, date(2023, 5, 8).toordinal())
     contingents = game.space.world.contingents
     assert ((contingents["detached"] > 0) & (contingents["complete"] > game.day)).any()

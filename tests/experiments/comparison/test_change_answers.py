@@ -46,7 +46,7 @@ def test_the_figures_are_those_of_both_batches_and_the_change_itself_is_no_headl
     before, after = (runs["members_end"].mean() for runs in (parent, pl.read_parquet(OUT / "runs.parquet")))
     shown = re.search(r"ends with ([\d.]+) (?:members )?on average,? instead of (\d(?:\.\d)?)", printed).groups()
     assert [*map(float, shown)] == pytest.approx([after, before], abs=0.051)
-    assert "Kept from the record, by default: Russia invades Ukraine" in printed
+    assert "About as before: Russia invades Ukraine" in printed
     assert answer.history and "Russia keeps" not in answer.sentence and "Russia leaves" not in answer.sentence
     assert answer.sentence in printed and answer.sentence in page_text(OUT)
     assert "Two histories" in page_text(OUT) and "Why: " not in page_text(OUT)  # only `compare` finds causes

@@ -108,7 +108,7 @@ def test_a_late_war_is_moved_and_its_path_says_why_it_waited_and_why_it_came():
 
 
 def test_a_sequel_of_a_moved_war_is_not_said_to_be_averted():
-    steps = path(LATE_MAIDAN, ("event", "ukraine_2022"), 0, first_seed=3)
+    steps = path(LATE_MAIDAN, ("event", "donbas_2022"), 0, first_seed=4)
     assert re.search(r"Moved from 2014-02-27 to .* > As a sequel, it moves too, to .*, after the last day", steps)
 
 

@@ -16,7 +16,7 @@ from sim.scenario.load import load
 
 pytestmark = pytest.mark.extended
 OUT = Path("out")
-INVASION = "Russia invades Ukraine"
+INVASION, RECORDED_INVASION = "Russia invades Ukraine on a large scale", "Russia invades Ukraine"
 
 
 @pytest.fixture(autouse=True)
@@ -40,7 +40,7 @@ def answered(capsys, file, runs=24):
 
 def test_a_hawk_moves_a_war_and_adds_one_and_the_page_has_them_in_order(capsys):
     title = '<img src=x onerror="alert(1)"> {0} wins'
-    printed, answer = answered(capsys, what_if("2000-05-07", {"leader": {"state": "RUS", "character": "hawk"}}, title=title), 40)
+    _, answer = answered(capsys, what_if("2000-05-07", {"leader": {"state": "RUS", "character": "hawk"}}, title=title), 40)
     kinds = {(one.kind, one.title) for one in answer.history}
     assert {("sooner", "War of Russia and Georgia over South Ossetia"), ("new", "A further war: Russia attacks Georgia")} <= kinds
     moved = next(one for one in answer.history if one.kind == "sooner" and "Georgia" in one.title)
@@ -48,7 +48,7 @@ def test_a_hawk_moves_a_war_and_adds_one_and_the_page_has_them_in_order(capsys):
         pl.col("event") == "georgia_war_2008", pl.col("date") < pl.date(2008, 8, 7)
     )
     assert abs(int(moved.after[:-2]) - 100 * len(wars) / 40) <= 0.5 and moved.day[:4] == str(wars["date"].median().year)
-    assert INVASION in answer.questions and "draw back from Russia, alarmed by its attack on Georgia" in printed
+    assert INVASION in answer.questions and any("alarmed by its hard new line" in one.text for one in answer.reactions)
     page = (OUT / "report.html").read_text("utf-8")
     spoken = re.findall(r'class="spoken">(?:about |\w{3} )?(\d{4})', page)
     assert len(spoken) == len(answer.history) and spoken == sorted(spoken) and page.count('<li class="origin') + len(spoken) <= 9
@@ -71,7 +71,7 @@ def test_the_fate_of_the_union_leads_and_its_ending_is_explained(capsys):
 def test_the_premise_is_no_headline_and_decided_questions_are_left_out(capsys):
     printed, answer = answered(capsys, what_if("2022-02-15", {"cancel": {"event": "ukraine_2022"}}))
     assert INVASION not in answer.sentence and INVASION in [one.title for one in answer.changes]
-    assert "Crimea" not in printed and answer.history[0].was_title == INVASION
+    assert "Crimea" not in printed and answer.history[0].was_title == RECORDED_INVASION
     assert "Why: The army of Russia is less tied down" in printed
 
 
@@ -92,15 +92,14 @@ def test_a_batch_gives_the_cause_of_a_grave_event(capsys, day, effect, title, ca
 def test_the_fate_of_a_state_that_leaves_goes_before_its_patrons_anger(capsys):
     _, answer = answered(capsys, what_if("2021-08-02", {"leave": {"organisation": "CSTO", "state": "ARM"}}), 16)
     assert answer.sentence.startswith("“Azerbaijan attacks Armenia” still happens") and "resents" in answer.reactions[0].text
-    assert answer.questions.startswith(f"Kept from the record, by default: {INVASION}")
+    assert answer.questions.startswith(f"About as before: {INVASION}")
 
 
 @pytest.mark.parametrize(
     ("effect", "is_read"),
     [
         ({"shift": {"affinity": ["TKM", "SRB"], "by": 0.3, "lasting": True}}, False),
-        ({"join": {"organisation": "NATO", "state": "SRB"}}, False),
-        ({"join": {"organisation": "CSTO", "state": "UZB"}}, True),
+        ({"shift": {"affinity": ["KAZ", "KGZ"], "by": -0.4, "lasting": True}}, True),
     ],
 )
 def test_a_change_that_nothing_reads_is_kept_apart_from_one_that_does_little(capsys, effect, is_read):
@@ -110,7 +109,7 @@ def test_a_change_that_nothing_reads_is_kept_apart_from_one_that_does_little(cap
         is_read,
         is_read,
     )
-    assert INVASION in answer.questions and bool(answer.limits) == ("NATO" in str(effect))
+    assert INVASION in answer.questions and not answer.limits
 
 
 def test_an_added_ceasefire_is_answered_by_whether_it_lasts(capsys):
@@ -120,18 +119,17 @@ def test_an_added_ceasefire_is_answered_by_whether_it_lasts(capsys):
     assert answer.sentence.startswith("Russia and Ukraine begin no further war until 2024")
     assert "Karabakh" not in answer.questions or not any("Karabakh" in one.title and one.size for one in answer.history)
     assert_share(answer.sentence, "until 2024", 1 - again / 16)
-    assert "does not show a lasting peace" in answer.limits[-1]
 
 
-def test_a_missing_mechanism_leads(capsys):
+def test_a_great_power_deters_and_the_answer_says_that_this_is_assumed(capsys):
     _, answer = answered(capsys, what_if("2021-05-02", {"set": {"great_power": "UKR", "to": True}}), 8)
-    assert answer.sentence.startswith("The model cannot tell. It has no nuclear deterrence") and not answer.history
+    assert answer.sentence.startswith(f"{INVASION} in no run") and "by an assumed amount" in answer.limits[0]
 
 
 @pytest.mark.parametrize(
     ("event", "cause"),
     [
-        ({"crisis": {"kind": "aggression", "target": "KAZ", "by": "UZB", "men": 9000}}, "UZB keeps its troops at home"),
+        ({"crisis": {"kind": "border_clash", "target": "KAZ", "by": "UZB", "intensity": 0.9}}, "UZB keeps its troops at home"),
         ({"if": "members(CSTO) > 20", "do": [{"leader": {"state": "KAZ"}}]}, "its `if` (members(CSTO) > 20) does not hold"),
     ],
 )

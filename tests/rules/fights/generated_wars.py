@@ -135,8 +135,10 @@ def live(run, days, answer=lambda decision: None):
 
 
 def opened(war):
-    """Return a run after the day on which a war opens, and its theatre."""
+    """Return a run after the day on which a war opens, and its theatre. The invader wants the whole front."""
     run = war.run()
     serial = war.begin(run)
     live(run, 1)
-    return run, int(np.flatnonzero(run.space.world.theatres["crisis"] == serial)[0])
+    theatre = int(np.flatnonzero(run.space.world.theatres["crisis"] == serial)[0])
+    run.space.world.theatres["enough"][theatre] = 1.0
+    return run, theatre

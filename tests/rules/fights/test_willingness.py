@@ -100,6 +100,7 @@ def test_a_leader_seldom_fights_a_serious_enemy_for_a_distant_newcomer():
             world.pairs["dependence"][war.target, leader] = world.pairs["dependence"][leader, war.target] = 0.05
             world.pairs["affinity"][leader, war.target], world.pairs["debt"][leader, war.target] = 0.2, 0.0
             world.seats["joined"][focus_of(run), war.target] = run.day - 180
+            world.bases["status"] = kinds.BASE_CLOSED  # a newcomer has no garrison
             chances.append(vote_on_troops(run, war.imagine(run), leader)["probability"])
     assert len(chances) > 30 and np.mean(chances) < 1 / 3
 

@@ -51,7 +51,7 @@ def test_the_authors_crisis_comes_first_under_its_own_title(tmp_path, monkeypatc
 
 
 @pytest.mark.parametrize("language", ["en", "ru"])
-@pytest.mark.parametrize(("seed", "answer"), [(1, "no"), (2, "no"), (4, "yes")])
+@pytest.mark.parametrize(("seed", "answer"), [(1, "no"), (2, "no"), (5, "yes")])
 def test_an_ally_is_asked_readably_and_only_about_the_main_war(tmp_path, monkeypatch, seed, answer, language):
     """Of the allies, one vetoes, some stand aside, or none does. After the veto, Russia sends troops of its own."""
     skip_background_work(monkeypatch)

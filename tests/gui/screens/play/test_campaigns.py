@@ -94,7 +94,7 @@ def test_the_players_own_statement_is_not_asked_again_but_its_vote_is_shown():
 
 def test_a_what_if_is_not_played_without_its_war(tmp_path):
     with pytest.raises(ValueError, match="'own' cannot begin on 2013-05-01"):
-        what_if(tmp_path, "kind: aggression, target: KGZ, by: UZB", "KGZ")
+        what_if(tmp_path, "kind: border_clash, intensity: 0.9, target: KGZ, by: UZB", "KGZ")
 
 
 @pytest.mark.parametrize("is_at_home", [True, False])

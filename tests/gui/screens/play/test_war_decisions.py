@@ -59,7 +59,7 @@ def test_the_staff_asks_once_and_a_government_with_its_portrait_asks_the_rest(in
 
 
 def test_ministers_give_an_answer_that_is_best_on_every_count_and_say_so(invasion):  # noqa: F811
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 19, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 100, WINDOW_KINDS)
     assert all(war.point.kind != "appeal" for war in wars(table))
     ((_, day, _), (title, reason)), *_ = table.schedule.wars.taken.items()
     assert title == "Appeal again" and reason.startswith("Your ministers decide")

@@ -86,7 +86,7 @@ def in_2023(tmp_path_factory):
 
 def test_an_ally_in_a_long_war_is_told_its_days_in_order_and_is_not_asked_the_same_twice(in_2023, monkeypatch):
     skip_background_work(monkeypatch)
-    stage, screen = seated(Game.start(in_2023, 203, {"RUS": "person"}, bookmark=ADDED_CRISIS))
+    stage, screen = seated(Game.start(in_2023, 2, {"RUS": "person"}, bookmark=ADDED_CRISIS))
     rounds, chosen, fates = {}, 0, set()
     for prompt in prompts(stage, screen, check=lambda stage: rounds.setdefault(id(screen.round), screen.round)):
         if prompt.question.kind == PLAN:

@@ -313,7 +313,8 @@ def test_a_spectator_sees_the_rapid_force_by_its_name_although_it_leaves_before_
     for history in (History(Setup(invasion, seed)) for seed in range(1, 30)):
         act, episode = next((act, one) for act, one in enumerate(history.episodes) if one.serial in history.added)
         gone = history.events[history.events["kind"] == kinds.E_GONE]
-        if episode.has_rapid_force and ((gone["day"] > episode.day) & (gone["day"] < episode.ending["day"] - 1)).any():
+        has_left = ((gone["day"] > episode.day) & (gone["day"] < episode.ending["day"] - 1)).any()
+        if episode.has_rapid_force and has_left and episode.own_help is None:  # a patron that stays on is plain help
             assert beats_of(history, act, "standard")[-2].stage.war.relief == "KSOR"
             return
     raise AssertionError("no force has left early")

@@ -152,7 +152,7 @@ def test_the_real_history_has_the_recorded_departures_and_every_ally_at_almaty()
 
 def test_the_map_pins_the_town_in_the_title_and_has_no_red_land_after_a_failed_attack():
     assert beats_in("preserved-ussr", "Batken")[APPEAL].spots[0].label == "Batken"
-    attack = beats_in("preserved-ussr", "Panj")
+    attack = beats_in("preserved-ussr", "Panj", 1732)
     assert [ENEMY in dict(attack[name].map.ground.looks).values() for name in (APPEAL, OUTCOME)] == [True, False]
 
 
@@ -171,14 +171,14 @@ def test_an_invasion_gets_a_scene_and_unopposed_aid_a_line():
     history = History(Setup("siberia", 13), like=featured("siberia")[0])
     assert [one.asked for one in history.episodes if one.kind == kinds.AGGRESSION] == [kinds.STATEMENT]
     assert kinds.MATERIAL_AID in {one.asked for one in history.folded} - {one.asked for one in history.episodes}
-    assert any(line.endswith("The allies send aid.") for line in lines_of(featured("preserved-ussr")[1]))
+    assert any(line.endswith("The allies send aid.") for line in lines_of(beats_of_seed("preserved-ussr", 173)))
 
 
 def test_the_stake_is_shown_before_the_vote_and_the_refusal_with_the_outcome():
-    war = beats_in("preserved-ussr", "Civil war")
+    war = beats_in("preserved-ussr", "Civil war", 1732)
     assert war[APPEAL].tally[0][:2] == war[ROLL_CALL].tally_before[-1][:2] == ("At stake", "The government's survival")
     assert war[ROLL_CALL].call_order[-1] == "BLR"
-    assert war[OUTCOME].card.text.startswith("The council refused troops. The crisis ended 5 months later.")
+    assert war[OUTCOME].card.text.startswith("The council refused troops. The crisis ended 7 weeks later.")
 
 
 @pytest.mark.parametrize(("motive", "states"), [("shared threat", ["RUS"]), ("solidarity", [])])

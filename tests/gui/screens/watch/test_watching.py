@@ -194,7 +194,7 @@ def test_the_real_timelines_replay_leads_to_a_variant_in_which_the_rule_decides(
 @pytest.mark.parametrize("language", ["en", "ru"])
 @pytest.mark.parametrize(
     ("world", "verdict"),
-    [("preserved-ussr", "3 to 2: Armenia and Belarus are outvoted."), ("siberia", "the Dominican Republic abstains.")],
+    [("preserved-ussr", "5 to 1: Armenia is outvoted."), ("siberia", "the Dominican Republic abstains.")],
 )
 def test_after_a_minoritys_veto_enter_replays_it_once_and_compares_the_dead(world, verdict, language):
     stage, screen = watch(world, language=language)
