@@ -3,7 +3,7 @@
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.living_history import coefficients
 from sim.rules.living_history.character import end_character
-from sim.rules.living_history.course import follows_record, hold_democracy, leave_course, review_course, shift_without_turning
+from sim.rules.living_history.course import follows_record, hold_democracy, leave_course, review_course
 from sim.rules.living_history.falls import end_government
 from sim.rules.living_history.governments import establishment
 from sim.rules.living_history.holdings import watch
@@ -13,7 +13,7 @@ from sim.rules.vocab.arithmetic import clamp, share
 from sim.rules.vocab.calendar import year_of
 from sim.rules.world.alignment import is_patron, lean, sides_with_rival, turn_from
 from sim.rules.world.chronicle import log_event, schedule_wakeup
-from sim.rules.world.lasting import shift_affinity_for_good
+from sim.rules.world.lasting import DEPENDENCE, shift_affinity_for_good, shift_baseline
 from sim.rules.world.memberships import set_status
 from sim.rules.world.queries import in_force
 from sim.rules.world.rng import L_LEADER, derive_key, normal, random_uniform
@@ -24,8 +24,8 @@ REGIME, ORIENTATION = 1, 2
 """RNG steps."""
 NOTICEABLE_TURN = 0.1
 """The smallest change of orientation that the chronicle reports."""
-SERVILE = 0.6
-"""The least affinity of an imposed government with the state that has imposed it. An assumption."""
+SERVILE = 0.8
+"""The least dependence of an imposed government on its maker, whatever its country feels. An assumption."""
 LEAST_DEMOCRACY, MOST_AUTOCRACY = 0.35, 0.6
 """The democracy index below which a democracy has become personal rule, and above which any other regime is a democracy."""
 
@@ -139,7 +139,9 @@ def succeed(world: WorldRows, setting: SettingRows, state: int, how: int, backer
     if is_beaten:  # a turn that a war brings is no defection, or each war would be the cause of the next
         government.usual_lean += lean(world, setting, state) - before
     if backer >= 0 and has_installed(world, backer, state):
-        shift_without_turning(world, setting, state, backer, max(0.0, SERVILE - world.pairs[state, backer].affinity))
+        more = max(0.0, SERVILE - world.pairs[state, backer].dependence)
+        world.pairs[state, backer].dependence += more
+        shift_baseline(world, setting, state, backer, which=DEPENDENCE, amount=more)
 
 
 @rarely_called

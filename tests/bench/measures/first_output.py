@@ -36,7 +36,7 @@ def answer_to(name: str, scale: float) -> str:
 def measure_what_if(scale: float) -> dict[str, Figure]:
     """Run the README's what-ifs. Return the invasion's answer up to its chain, and the other's two histories."""
     (chain,) = re.findall(r"(?ms)\A.*^Outcome [^\n]*", answer_to("invasion.yaml", scale))
-    (histories,) = re.findall(r"(?m)^The model seldom.*\n.*\nYear .*(?:\n[~\d ].*)+", answer_to("liberal.yaml", scale))
+    (histories,) = re.findall(r"(?m)^Year .*(?:\n[~\d ].*)+", answer_to("liberal.yaml", scale))
     return {
         "what-if-output": Figure(f"```text\n{chain}\n```", ""),
         "two-histories": Figure(f"```text\n{histories}\n```", "The first 100 runs of each history."),

@@ -48,7 +48,10 @@ def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: i
 def stake_in_war(world: WorldRows, setting: SettingRows, organisation: int, state: int, crisis: CrisisRow) -> float:
     """Return `stake_in` the target of an attack, with the state's garrison there. A fight over a border spares that."""
     stake = stake_in(world, setting, organisation, state, crisis.target)
-    is_in_danger = crisis.kind == kinds.AGGRESSION and crisis.treaty_territory == 1 and crisis.delimited == 1
+    is_for_country = crisis.delimited == 1 or (
+        crisis.event >= 0 and (crisis.ground < 0 or setting.grounds[crisis.ground].enough >= 1.0)
+    )
+    is_in_danger = crisis.kind == kinds.AGGRESSION and crisis.treaty_territory == 1 and is_for_country
     return stake + (1.0 - stake) * weight_of_bases(world, setting, state, crisis.target) if is_in_danger else stake
 
 
