@@ -77,7 +77,9 @@ def histories(world, key=None):
 def yearly(world, quantity, state, key):
     """Return the mean, in those years, of what a shift of a quantity should move."""
     (states, affinities, _), index = histories(world, key), variants(world)[0].names.state
-    own, ties = states[:, :, index(state)], affinities[:, :, index(state)].mean(axis=0)
+    own = states[:, :, index(state)]
+    is_free = (own["victors_sponsor"] == 0).all(axis=1)  # a quarrel can end in a government that serves the other side
+    ties = affinities[is_free if is_free.any() else ...][:, :, index(state)].mean(axis=0)
     if quantity == "orientation":
         return (ties[:, index(patrons_of(world)[1])] - ties[:, index(patrons_of(world)[0])]) / 2
     if quantity == "active_military":
