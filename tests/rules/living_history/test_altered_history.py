@@ -169,6 +169,17 @@ def test_a_garrison_adds_to_a_patron_s_stake_in_an_invasion_and_not_in_a_fight_o
     assert call(stake_in_war, world, run.setting, -1, russia, crisis) == without
 
 
+@pytest.mark.parametrize(("kind", "enough", "counts"), [("capital", 1.0, True), ("capital", 0.3, False), ("town", 1.0, False)])
+def test_across_a_disputed_border_a_garrison_counts_only_against_a_march_on_the_capital(kind, enough, counts):
+    attack = invasion("TJK", "UZB", 30000)
+    attack["crisis"] |= {"delimited": False, "enough": enough, "places": {"aim": {"kind": kind, "name": "Aim", "at": [68.8, 38.5]}}}
+    run = Variants("real-timeline", {"war": ("2013-06-03", attack)}).run(["war"], 1, "2013-06-04")[0]
+    world, russia = run.space.world, state("RUS")
+    (crisis,) = (one for one in world.crises if one["stage"] == kinds.CRISIS_OPEN and one["aggressor"] == state("UZB"))
+    without = call(stake_in, world, run.setting, -1, russia, state("TJK"))
+    assert (call(stake_in_war, world, run.setting, -1, russia, crisis) > without) == counts
+
+
 def test_the_fighting_decides_when_a_lonely_war_ends():
     weak, strong = (
         np.median([end_of(variants().run([men], seed, "2009-08-01")[1], "2008-08-12", "GEO") for seed in SEEDS[:10]])

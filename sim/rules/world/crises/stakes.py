@@ -1,7 +1,7 @@
 """What a state has at stake in an ally: their dependence, a common border, its garrison there, and the word that it has given."""
 
 from sim.rules.compiler import rule
-from sim.rules.vocab import kinds
+from sim.rules.vocab import kinds, theatre
 from sim.rules.vocab.arithmetic import share
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
 from sim.rules.world.crises.expeditions import is_scripted_expedition
@@ -45,12 +45,22 @@ def stake_in(world: WorldRows, setting: SettingRows, organisation: int, state: i
 
 
 @rule
+def is_for_capital(setting: SettingRows, ground: int) -> bool:
+    """Return True if a written attack aims at the capital. A generated one has no `ground`."""
+    if ground < 0 or setting.grounds[ground].enough < 1.0:
+        return False
+    for index in range(theatre.PLACES):
+        place = setting.ground_places[ground, index]
+        if place.kind == theatre.CAPITAL and place.wanted == 1:
+            return True
+    return False
+
+
+@rule
 def stake_in_war(world: WorldRows, setting: SettingRows, organisation: int, state: int, crisis: CrisisRow) -> float:
     """Return `stake_in` the target of an attack, with the state's garrison there. A fight over a border spares that."""
     stake = stake_in(world, setting, organisation, state, crisis.target)
-    is_for_country = crisis.delimited == 1 or (
-        crisis.event >= 0 and (crisis.ground < 0 or setting.grounds[crisis.ground].enough >= 1.0)
-    )
+    is_for_country = crisis.delimited == 1 or is_for_capital(setting, crisis.ground)
     is_in_danger = crisis.kind == kinds.AGGRESSION and crisis.treaty_territory == 1 and is_for_country
     return stake + (1.0 - stake) * weight_of_bases(world, setting, state, crisis.target) if is_in_danger else stake
 
