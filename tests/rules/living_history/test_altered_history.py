@@ -172,7 +172,11 @@ def test_a_garrison_adds_to_a_patron_s_stake_in_an_invasion_and_not_in_a_fight_o
 @pytest.mark.parametrize(("kind", "enough", "counts"), [("capital", 1.0, True), ("capital", 0.3, False), ("town", 1.0, False)])
 def test_across_a_disputed_border_a_garrison_counts_only_against_a_march_on_the_capital(kind, enough, counts):
     attack = invasion("TJK", "UZB", 30000)
-    attack["crisis"] |= {"delimited": False, "enough": enough, "places": {"aim": {"kind": kind, "name": "Aim", "at": [68.8, 38.5]}}}
+    attack["crisis"] |= {
+        "delimited": False,
+        "enough": enough,
+        "places": {"aim": {"kind": kind, "name": "Aim", "at": [68.8, 38.5]}},
+    }
     run = Variants("real-timeline", {"war": ("2013-06-03", attack)}).run(["war"], 1, "2013-06-04")[0]
     world, russia = run.space.world, state("RUS")
     (crisis,) = (one for one in world.crises if one["stage"] == kinds.CRISIS_OPEN and one["aggressor"] == state("UZB"))
