@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from sim.game.turns.schedule import turn_of
-from sim.game.watch.episodes import has_stands
 from sim.gui.game_reader import GameQueries
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.narration.crises import has_stands
 from sim.rules.charter.articles import ARTICLES
 
 PANELS = {

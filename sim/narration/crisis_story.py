@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 import numpy as np
 
 from sim.narration.chronicle import Chronicler, Line
+from sim.narration.crises import CrisisRecord, read_crisis, rows_of
 from sim.narration.front_captures import CAPTURES
 from sim.narration.matters import Matter
 from sim.narration.motions import describe_motion
@@ -38,9 +39,7 @@ class CrisisChronicler(Chronicler):
         self.serials = {int(row.crisis) for row in rows}
         opened = events[(events["kind"] == kinds.E_CRISIS_OPENED) & np.isin(events["subject"], [*self.serials])]
         self.openings = {(day, int(row.event)) for day in opened["day"].tolist() for row in rows}
-        votes = {(int(row.day), int(row.organisation), int(row.target)) for row in rows if row.instrument in kinds.TROOPS}
-        mobilised = events[events["kind"] == kinds.E_MOBILISED][["day", "organisation", "who", "subject"]].tolist()
-        self.sent = {force for day, organisation, host, force in mobilised if (day, organisation, host) in votes}
+        self.sent = {int(force["subject"]) for record in records_of(chosen, events) for force in record.forces}
 
     def lines(self, matters: Iterable[Matter]) -> Iterator[Line]:
         """Yield the lines of the matters that belong to the crises."""
@@ -71,20 +70,30 @@ def summarise_crises(
     chronicler, names = CrisisChronicler(start, seed, chosen, events), start.names.with_renames(events)
     chronicle = [*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest()] if chronicler.serials else []
     parts = [((line.day, 0), _dated(line.day, line.text)) for line in chronicle]
-    for one in deciding_votes(chosen) if with_votes else ():
+    for one in deciding_votes(chosen, events) if with_votes else ():
         day = int(one.ruling.day)
         place = -1 if one.ruling.asked_on < day else 1  # before the troops of that day, but after the appeal
         parts.append(((day, place), _roll_call(one, names.on(day))))
     return [line for _, lines in sorted(parts, key=lambda part: part[0]) for line in lines]
 
 
-def deciding_votes(chosen: Iterable[Ruling]) -> list[Ruling]:
-    """Return each council's first vote in each crisis, which shows the positions, and every vote on other business."""
-    firsts: dict[tuple[int, int], Ruling] = {}
-    for one in chosen:
+def records_of(chosen: Sequence[Ruling], events: np.ndarray) -> Iterator[CrisisRecord]:
+    """Yield the record of each crisis before each council that made some of the `chosen` rulings."""
+    for crisis, council in dict.fromkeys((int(one.ruling.crisis), int(one.ruling.organisation)) for one in chosen):
+        for opening in rows_of(events, kinds.E_CRISIS_OPENED, crisis):
+            yield read_crisis(opening, council, events, chosen)
+
+
+def deciding_votes(chosen: Sequence[Ruling], events: np.ndarray) -> list[Ruling]:
+    """Return each council's deciding vote in each crisis, and every vote on other business.
+
+    If the deciding motion was withdrawn, the first roll call in its crisis shows the positions.
+    """
+    shown: dict[tuple[int, int], Ruling] = {}
+    for one in (*filter(None, (record.deciding_vote for record in records_of(chosen, events))), *chosen):
         if (one.votes["choice"] != kinds.NO_CHOICE).any():
-            firsts.setdefault((int(one.ruling.crisis or one.ruling.serial), int(one.ruling.organisation)), one)
-    return [*firsts.values()]
+            shown.setdefault((int(one.ruling.crisis or one.ruling.serial), int(one.ruling.organisation)), one)
+    return [*shown.values()]
 
 
 def _dated(day: int, text: str) -> list[str]:

@@ -8,16 +8,17 @@ from sim.game.article.items import AUTHORED, Item
 from sim.game.article.roster import Roster
 from sim.game.article.script_index import OPEN_CRISIS, ScriptIndex, strings
 from sim.game.article.timeline import CardAnswer, Timeline
-from sim.narration.appeals import ADOPTED
+from sim.narration.crises import decision_of_force, vote_bought
 from sim.narration.facts import FOUGHT
+from sim.narration.front_captures import CAPTURES
 from sim.narration.matters import Matter
-from sim.rules.engine.run import Ruling
 from sim.rules.vocab import deals, kinds
 from sim.scenario.models.card_logic.card_conditions import FIGHTS, split_condition
 
 OF_A_CRISIS = frozenset({
     kinds.E_CRISIS_ENDED, kinds.E_OUTCOME, kinds.E_NO_APPEAL, kinds.E_SPOKE, kinds.E_MEDIATED, kinds.E_ESCALATED,
     kinds.E_CEASEFIRE, kinds.E_RUPTURE, kinds.E_STANDOFF, kinds.E_ATTACKER_WITHDREW, kinds.E_ATTACKER_HELD,
+    *CAPTURES, kinds.E_WAVE_ARRIVED, kinds.E_HELP_BOUGHT, kinds.E_CAVEAT_BOUGHT, kinds.E_ALLY_KEPT, kinds.E_ALLY_UNPAID,
 })  # fmt: skip
 """Kinds whose subject is the serial of a crisis."""
 OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_GONE, kinds.E_BROUGHT_HOME)
@@ -151,12 +152,8 @@ class Crises:
         """Return the crisis for which a force was voted, or None if it was sent without one."""
         if serial not in self.roster.forces:
             return None
-        row = self.roster.forces[serial].raised
-        for ruling, _ in reversed(self.timeline.rulings):
-            is_same = (ruling.organisation, ruling.target, ruling.instrument) == (row["organisation"], row["who"], row["detail"])
-            if is_same and ruling.verdict in ADOPTED and 0 <= row["day"] - ruling.day <= LINGERS:
-                return self.by_serial.get(int(ruling.crisis))
-        return None
+        decision = decision_of_force(self.roster.forces[serial].raised, self.timeline.rulings)
+        return None if decision is None else self.by_serial.get(int(decision.ruling.crisis))
 
     def _story_of_deal(self, row: np.record) -> Story | None:
         """Return the crisis that a deal was about. Its row names none, so the motion or force must be the only candidate."""
@@ -167,12 +164,9 @@ class Crises:
                 if force.raised["organisation"] == row["organisation"] and 0 <= row["day"] - force.raised["day"] <= LINGERS
             ]  # fmt: skip
             return self.story_of_force(raising[0]) if len(raising) == 1 else None
-        pending = {int(one.ruling.crisis) for one in self.timeline.rulings if self._is_pending(one, row)}
-        return self.by_serial.get(pending.pop()) if request in (deals.YES, deals.NO) and len(pending) == 1 else None
-
-    @staticmethod
-    def _is_pending(one: Ruling, row: np.record) -> bool:
-        return one.ruling.organisation == row["organisation"] and one.ruling.asked_on <= row["day"] <= one.ruling.day
+        vote = vote_bought(row, self.timeline.rulings)
+        # The sentence has no date, and would seem to be about the first vote.
+        return None if vote is None or vote.ruling.business == deals.RENEWAL else self.by_serial.get(int(vote.ruling.crisis))
 
 
 def _item_of(row: np.record) -> Item:

@@ -8,6 +8,7 @@ from sim.game.article.crises import AFTERMATH, OF_AN_EXPEDITION, Story
 from sim.game.article.duplicates import without_duplicates
 from sim.game.article.items import AUTHORED, LEADER_CHANGES, Item
 from sim.game.article.stories import NEW_MAP, Stories
+from sim.narration.front_captures import CAPTURES
 from sim.narration.matters import TOGETHER
 from sim.rules.vocab import deals, kinds
 
@@ -97,6 +98,8 @@ def _merged(items: list[Item]) -> list[Item]:
     found: list[Item] = []
     for item in items:
         place = next((at for at in reversed(range(len(found))) if _is_same_change(found[at], item)), None)
+        if item.kind in CAPTURES and found and found[-1].kind == item.kind:  # an advance is told in one sentence
+            place = len(found) - 1
         if place is not None:
             found[place] = replace(found[place], rows=[*found[place].rows, *item.rows])
         else:
@@ -208,7 +211,7 @@ def _signature(item: Item) -> tuple[object, ...]:
         return () if appeal.granted in kinds.TROOPS else (appeal.organisation, appeal.asked, appeal.granted, appeal.host_agrees)
     if item.narrative or item.is_bought_vote:
         return (item.narrative, item.who)
-    return (item.kind,) if item.kind in (kinds.E_MEDIATED, kinds.E_GONE) else ()
+    return (item.kind,) if item.kind in (kinds.E_MEDIATED, kinds.E_GONE, kinds.E_WAVE_ARRIVED) else ()
 
 
 def _of_story(stories: Stories, story: Story, loose: list[Item]) -> list[Passage]:

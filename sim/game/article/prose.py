@@ -12,6 +12,7 @@ from sim.game.article.stories import Stories
 from sim.game.article.wording import OF_A_CALENDAR
 from sim.game.article.words import long_date, say, years
 from sim.narration.facts import FOUGHT
+from sim.narration.front_captures import CAPTURES
 from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
 from sim.utils.language.translation import list_names
@@ -133,7 +134,7 @@ class Writer:
                 )
                 if item.kind == kinds.E_SIGNED and item.rows[-1]["day"] != item.day:
                     first = self.dater.dated_by_month(first, item.day)
-                else:
+                elif item.kind not in CAPTURES or item.rows[-1]["day"] == item.day:  # an advance has no single date
                     may_trail = item.kind not in OPEN_ENDED and not item.matter.appeal
                     first = self.dater.dated(first, item.day, is_exact, is_effect, may_trail)
             if item.matter.appeal is not None:
@@ -166,6 +167,8 @@ class Writer:
         if item.echoes and appeal is not None and appeal.asked:
             key = "granted again" if appeal.granted == appeal.asked else "asked again" if len(item.echoes) == 1 else "asked often"
             yield Claim(closed(say(self.language, key)), events)
+        elif item.echoes and item.kind == kinds.E_WAVE_ARRIVED:
+            yield Claim(closed(say(self.language, "more waves")), events)
         elif item.echoes and item.kind == kinds.E_GARRISON_CHANGED:
             hosts = dict.fromkeys(self.timeline.the_state(row["who"], one.day) for one in item.echoes for row in one.rows)
             yield Claim(closed(say(self.language, "more defected", states=list_names(hosts, self.language))), events)

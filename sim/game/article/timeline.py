@@ -142,7 +142,10 @@ def timeline_of_run(start: Start, seed: int) -> Timeline:
     if run.fault is not None:
         raise TimelineError(f"the run failed: {run.fault}; {remedy_for_fault(run.fault)}")
     ending = named_ending_of(start, run.space.world, date.fromordinal(run.last_day))
-    return Timeline(start.scenario, start.names, rows, rulings, run.space, first, run.last_day, seed, ending=ending)
+    return Timeline(
+        start.scenario, start.names, rows, rulings, run.space, first, run.last_day, seed, ending=ending,
+        first_world=start.space.world,
+    )  # fmt: skip
 
 
 def timeline_of_game(game: Game) -> Timeline:

@@ -12,6 +12,7 @@ from sim.game.article.timeline import Timeline
 from sim.game.article.words import say
 from sim.narration.appeals import ADOPTED, objectors
 from sim.narration.deals import payment_words, term_words
+from sim.narration.front_captures import CAPTURES, find_place, name_place
 from sim.narration.history_phrases import MOTIVES, OF_LIVING_HISTORY
 from sim.narration.motions import AGAINST
 from sim.narration.names import FIRST_DECLARED, describe_clause
@@ -41,6 +42,8 @@ PLAIN = {
     kinds.E_BROUGHT_HOME: "brought home", kinds.E_GONE: "withdrew", kinds.E_TROOPS_RETURNED: "expedition home",
     kinds.E_OCCUPIED: "country occupied", kinds.E_LIBERATED: "country liberated",
     kinds.E_PLOT_SUCCEEDED: "plot", kinds.E_WENT_ABROAD: "went abroad", kinds.E_FAVOUR_CALLED: "favour called",
+    kinds.E_HELP_BOUGHT: "price of help", kinds.E_CAVEAT_BOUGHT: "price of attack", kinds.E_ALLY_KEPT: "price of staying",
+    kinds.E_ALLY_UNPAID: "price refused",
 }  # fmt: skip
 """The kinds whose clause needs only the names in their rows."""
 OF_A_CALENDAR = {
@@ -54,7 +57,7 @@ ROUTINE_ORDERS = {
     kinds.E_TRANSFER_CUT: "transfer cut", kinds.E_CONTRIBUTION_WITHHELD: "withheld", kinds.E_CONTRIBUTION_RESUMED: "resumed",
 }  # fmt: skip
 """Orders for convoys, garrisons and budgets, which a government may give many times over."""
-WITH_SECOND_STATE = ("base", "split", "merged", "settled", "realigned", "escalated", "ceasefire", "backed")
+WITH_SECOND_STATE = ("base", "split", "merged", "settled", "realigned", "escalated", "ceasefire", "backed", "price")
 RATIFICATIONS = {kinds.E_RENEWED: "ratified", kinds.E_NOT_RENEWED: "not ratified"}
 BETWEEN_STATES = (kinds.AGGRESSION, kinds.BORDER_CLASH)
 WAR = 1000.0
@@ -90,6 +93,7 @@ class Wording:
             **dict.fromkeys((kinds.E_PASSED, kinds.E_FAILED), self._vote), **dict.fromkeys(LEADER_CHANGES, self._leader_change),
             **dict.fromkeys(OF_A_CALENDAR, self._calendar), **dict.fromkeys(ROUTINE_ORDERS, self._order),
             **dict.fromkeys((kinds.E_TROOPS_SENT, kinds.E_FIGHT_JOINED), self._expedition), kinds.E_RENAMED: self._renaming,
+            **dict.fromkeys(CAPTURES, self._capture), kinds.E_WAVE_ARRIVED: self._wave,
         }  # fmt: skip
 
     def clauses(self, item: Item) -> list[str]:
@@ -297,6 +301,17 @@ class Wording:
         return [
             self._say(key, item, force=sent, state=self._states(senders[:1], item.day), states=self._states(senders, item.day))
         ]
+
+    def _capture(self, item: Item) -> list[str]:
+        names = self.timeline.names
+        found = (find_place(names, int(row["detail"]), int(row["value"]), int(row["who"])) for row in item.rows)
+        places = [name_place(names, place, item.day, self.language) for place in found if place is not None]
+        key = "retook" if item.kind == kinds.E_PLACE_RETAKEN else "captured" if item.first["whom"] >= 0 else "lost places"
+        return [self._say(key, item, places=list_names(places, self.language))] if places else []
+
+    def _wave(self, item: Item) -> list[str]:
+        troops = format_number(item.first["value"], self.language)
+        return [self._say("wave", item, troops=troops)] if item.who >= 0 else []
 
     def _expedition(self, item: Item) -> list[str]:
         key = "expedition to" if item.kind == kinds.E_TROOPS_SENT else "expedition against"

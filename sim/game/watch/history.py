@@ -12,9 +12,9 @@ from sim.game.core.players import PERSON
 from sim.game.core.setup import GameStart, Setup
 from sim.game.core.story_readings import NamedEnding, named_ending_of
 from sim.game.session import Game
-from sim.game.watch.episodes import MUSTER, Episode
 from sim.game.watch.folding import asks_little, has_unopposed_troops, is_invasion_with_appeal, is_unopposed_aid
 from sim.game.watch.story import Morning, Story
+from sim.narration.crises import MUSTER, CrisisRecord
 from sim.narration.invented_names import Name
 from sim.narration.leaders import Leaders
 from sim.narration.narrator import FOLLOWED
@@ -121,10 +121,10 @@ class History(Story):
     def _occasions(self) -> tuple[Occasion, ...]:
         return history_with(self._source, ())
 
-    def _is_shown(self, episode: Episode) -> bool:
+    def _is_shown(self, episode: CrisisRecord) -> bool:
         return episode.serial in self.added or super()._is_shown(episode)
 
-    def _can_fold(self, episode: Episode) -> bool:
+    def _can_fold(self, episode: CrisisRecord) -> bool:
         """Return whether a crisis is a line of news.
 
         Unopposed troops are, if there is no fight, or if another council sends them after the opening crisis. That holds only

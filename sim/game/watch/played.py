@@ -5,8 +5,8 @@ import numpy as np
 from sim.game.core.standing_orders import own_commands
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
-from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Morning, Story
+from sim.narration.crises import CrisisRecord
 from sim.rules.vocab import kinds
 from sim.rules.world.layout import World
 
@@ -62,7 +62,7 @@ class PlayedStory(Story):
             self._mornings[day] = self._read(self._copy)
         return self._mornings[day]
 
-    def is_own(self, episode: Episode) -> bool:
+    def is_own(self, episode: CrisisRecord) -> bool:
         """Return whether a player has given orders in a crisis, or has appealed in it in a game without a calendar."""
         has_appealed = episode.appeal is not None and self.names.states[episode.target] in self._game.seats.people
         has_commanded = any(own_commands(self._game, episode.serial, seat) for seat in self._game.seats.people)
@@ -71,7 +71,7 @@ class PlayedStory(Story):
     def _covers(self, opening: np.record) -> bool:
         return bool(opening["day"] >= self._since) or int(opening["subject"]) in self._open_at_first
 
-    def _is_shown(self, episode: Episode) -> bool:
+    def _is_shown(self, episode: CrisisRecord) -> bool:
         return episode.serial in self.involved or self.is_own(episode) or super()._is_shown(episode)
 
     @staticmethod

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 
 import numpy as np
 
-from sim.game.watch.episodes import MUSTER, Contingent, Episode, merge_contingents
+from sim.narration.crises import MUSTER, Contingent, CrisisRecord, merge_contingents
 from sim.rules.charter.contributions import ANSWER_YES
 from sim.rules.vocab import kinds
 from sim.rules.vocab.calendar import NEVER
@@ -21,7 +21,7 @@ def force_index(world: World, order: np.record) -> int:
     return next(iter(np.flatnonzero(is_its).tolist()), -1)
 
 
-def with_senders(episode: Episode, world_on: Callable[[int], World], last_day: int) -> Episode:
+def with_senders(episode: CrisisRecord, world_on: Callable[[int], World], last_day: int) -> CrisisRecord:
     """Return an episode with each contingent as it set out, whether or not it arrived.
 
     Args:

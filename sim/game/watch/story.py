@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.game.watch.episodes import Episode, council_of, is_about_troops, read_episode
 from sim.game.watch.senders import with_senders
+from sim.narration.crises import CrisisRecord, council_of, is_about_troops, read_crisis
 from sim.narration.invented_names import Name
 from sim.narration.script import WITHOUT_FIGHT
 from sim.rules.engine.run import Ruling
@@ -59,34 +59,34 @@ class Story(ABC):
         return True
 
     @cached_property
-    def episodes(self) -> tuple[Episode, ...]:
+    def episodes(self) -> tuple[CrisisRecord, ...]:
         """The `grave_crises` that are shown beat by beat. If all of them could be folded, none is."""
         return tuple(one for one in self.grave_crises if not self._can_fold(one)) or self.grave_crises
 
     @property
-    def folded(self) -> tuple[Episode, ...]:
+    def folded(self) -> tuple[CrisisRecord, ...]:
         """The other `grave_crises`, each of which is a line of news."""
         shown = {one.serial for one in self.episodes}
         return tuple(one for one in self.grave_crises if one.serial not in shown)
 
-    def _can_fold(self, episode: Episode) -> bool:
+    def _can_fold(self, episode: CrisisRecord) -> bool:
         return False
 
     def shows_deed(self, beneficiary: int, day: int) -> bool:
         """Return whether a deed towards a state on some day may be cited. In a game, every deed may."""
         return True
 
-    def with_senders(self, episode: Episode) -> Episode:
+    def with_senders(self, episode: CrisisRecord) -> CrisisRecord:
         """Return a crisis of these logs with its contingents as they set out."""
         return with_senders(episode, lambda day: self.morning(day).space.world, self.last_day)
 
     @cached_property
-    def grave_crises(self) -> tuple[Episode, ...]:
+    def grave_crises(self) -> tuple[CrisisRecord, ...]:
         """The grave crises of the alliance in focus, in order of their outbreak."""
         found = []
         openings = (self.events[index] for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED))
         for opening in filter(self._covers, openings):
-            episode = read_episode(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
+            episode = read_crisis(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
             if self._is_shown(episode):
                 found.append(self.with_senders(episode))
         return tuple(found)
@@ -99,15 +99,15 @@ class Story(ABC):
         broken = rows[(rows["status"] == deals.BROKEN) & (rows["subject"] == motion)]
         return {int(one["debtor"]): int(one["creditor"]) for one in broken if one["term"] in (deals.YES, deals.NO)}
 
-    def _is_shown(self, episode: Episode) -> bool:
+    def _is_shown(self, episode: CrisisRecord) -> bool:
         return is_grave(episode) and self._concerns_alliance(episode, self.morning(episode.day).space.world)
 
-    def include(self, episode: Episode) -> None:
+    def include(self, episode: CrisisRecord) -> None:
         """Count a crisis of this history among its `episodes`, however grave it is."""
         others = (one for one in self.episodes if one.serial != episode.serial)
         self.episodes = tuple(sorted((*others, episode), key=lambda one: one.serial))
 
-    def _concerns_alliance(self, episode: Episode, world: World) -> bool:
+    def _concerns_alliance(self, episode: CrisisRecord, world: World) -> bool:
         """Return whether the alliance voted on troops in a crisis, or its target is a member or one of its future founders.
 
         A crisis that another council heard, or that came before the treaty took effect, counts only if troops were at issue.
@@ -130,7 +130,7 @@ class Story(ABC):
         return past_of(self._source) or past_of(self.scenario.record or self.scenario.id)
 
 
-def is_grave(episode: Episode) -> bool:
+def is_grave(episode: CrisisRecord) -> bool:
     """Return whether troops were at issue in a crisis, or it was a war or a serious fight."""
     if episode.asked in kinds.TROOPS or any(one.ruling.reason == 0 and is_about_troops(one) for one in episode.rulings):
         return True

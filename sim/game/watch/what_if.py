@@ -6,8 +6,8 @@ from collections.abc import Iterator
 import numpy as np
 
 from sim.game.forecasting.hidden_information import fork_rng_key
-from sim.game.watch.episodes import Episode, find_again, has_stands
 from sim.game.watch.history import History, RuleChange, logs_of
+from sim.narration.crises import CrisisRecord, find_again, has_stands
 from sim.rules.engine.run import Run
 from sim.rules.vocab import kinds
 from sim.scenario.evaluate import Expression
@@ -19,7 +19,7 @@ LONGEST = 10 * 365
 """Days after which a continuation's fight counts as still running."""
 
 
-def under_rule(history: History, episode: Episode, is_ballot: bool) -> tuple[History, Episode | None]:
+def under_rule(history: History, episode: CrisisRecord, is_ballot: bool) -> tuple[History, CrisisRecord | None]:
     """Return the history in which a crisis is decided by majority or by consensus, and that crisis there if it breaks out.
 
     The rule changes on the morning of the vote that was shown, or of a refusal before it, so that both histories reach the
@@ -39,7 +39,7 @@ def under_rule(history: History, episode: Episode, is_ballot: bool) -> tuple[His
     return other, other.with_senders(after)
 
 
-def continuations(history: History, episode: Episode, count: int = CONTINUATIONS) -> Iterator[Episode]:
+def continuations(history: History, episode: CrisisRecord, count: int = CONTINUATIONS) -> Iterator[CrisisRecord]:
     """Yield a crisis as it goes with other random numbers from its outbreak on, once for each sample in which it breaks out."""
     run, past = history.morning_of(episode.undecided_on)
     morning, last_day = run.space.fork(), min(history.last_day + 1, episode.day + LONGEST)
@@ -56,7 +56,7 @@ def continuations(history: History, episode: Episode, count: int = CONTINUATIONS
             yield found
 
 
-def _ends(events: np.ndarray, episode: Episode) -> bool:
+def _ends(events: np.ndarray, episode: CrisisRecord) -> bool:
     return bool(((events["kind"] == kinds.E_CRISIS_ENDED) & (events["subject"] == episode.serial)).any())
 
 

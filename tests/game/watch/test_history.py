@@ -7,9 +7,9 @@ import pytest
 
 from sim.game.core.setup import Setup, start_of
 from sim.game.storage import saves
-from sim.game.watch.episodes import find_again
 from sim.game.watch.history import History, RuleChange
 from sim.game.watch.what_if import continuations, follows_source, others_follow_source
+from sim.narration.crises import find_again
 from sim.rules.engine.run import Run
 from sim.rules.vocab import kinds
 from sim.scenario.errors import ScenarioError

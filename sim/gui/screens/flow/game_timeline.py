@@ -4,7 +4,6 @@ from functools import partial
 
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
-from sim.game.watch.episodes import Episode
 from sim.game.watch.played import PlayedStory
 from sim.game.watch.story import Morning, is_grave
 from sim.gui.i18n import translate
@@ -13,6 +12,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.map.worker import Worker, raise_if_cancelled
 from sim.gui.screens.watch.timeline import Stop, draw_timeline, stops_of
 from sim.gui.view_state import View
+from sim.narration.crises import CrisisRecord
 from sim.rules.vocab import kinds
 
 MANY_DEAD = 1000.0
@@ -22,10 +22,10 @@ MANY_DEAD = 1000.0
 class _TimelineStory(PlayedStory):
     """A story that can be cancelled, with every grave crisis of a player or a signatory, even before the treaty takes effect."""
 
-    def _is_shown(self, episode: Episode) -> bool:
+    def _is_shown(self, episode: CrisisRecord) -> bool:
         return ((is_grave(episode) or episode.dead >= MANY_DEAD) and self._is_near(episode)) or super()._is_shown(episode)
 
-    def _is_near(self, episode: Episode) -> bool:
+    def _is_near(self, episode: CrisisRecord) -> bool:
         world, enemy = self.morning(episode.day).space.world, int(episode.opening["whom"])
         if world.states["played"][episode.target] or (enemy >= 0 and world.states["played"][enemy]):
             return True

@@ -5,7 +5,6 @@ from typing import TYPE_CHECKING
 from sim.game.briefs.votes import vote_brief
 from sim.game.session import Game
 from sim.game.view.council import Council
-from sim.game.watch.episodes import has_stands
 from sim.game.watch.played import PlayedStory
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
@@ -16,6 +15,7 @@ from sim.gui.screens.play.prompts import stage_of
 from sim.gui.screens.scene.drawing import EDGE, CouncilScene, Moment, draw_header
 from sim.gui.screens.scene.stage import Card, Stage
 from sim.gui.screens.watch.vote import roll_call_of
+from sim.narration.crises import has_stands
 from sim.narration.names import sentence_case
 
 if TYPE_CHECKING:

@@ -13,7 +13,6 @@ from sim.game.turns.questions import PLAN, VOTE, Question
 from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.calendar import Calendar
 from sim.game.view.situation import gauges_of
-from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
 from sim.game.watch.played import PlayedStory
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
@@ -37,6 +36,7 @@ from sim.gui.screens.watch.bridges import bridge_between
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.fighting import LostLand
 from sim.gui.screens.watch.vote import is_contested_renewal, roll_call_of
+from sim.narration.crises import ADOPTED, CrisisRecord, has_stands, is_about_troops
 from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
 from sim.rules.vocab.cards import LEVELS
@@ -325,7 +325,7 @@ class Narration:
         self._rulings = len(story.rulings)
         return [self._with_aftermath(one) if one.name == OUTCOME else one for one in beats]
 
-    def _superfluous(self, episode: Episode, due: Sequence[str]) -> str:
+    def _superfluous(self, episode: CrisisRecord, due: Sequence[str]) -> str:
         """Return the beat of a crisis that the next one would repeat in a game with a calendar, or ""."""
         game, seat = self.game, graded_seat(self.game)
         if not seat or OUTCOME not in due:
@@ -335,7 +335,7 @@ class Narration:
             return OUTCOME if game.is_over and account_of(game, seat) else ""
         return DEPLOYMENT if calendar.entry.appeals else ""  # the outcome says who came
 
-    def _due(self, episode: Episode) -> Iterator[str]:
+    def _due(self, episode: CrisisRecord) -> Iterator[str]:
         """Yield the beats of a crisis that later days can no longer change."""
         today, motions = self.game.day, self.game.space.world.proposals
         is_over = episode.ending is not None or self.game.is_over
@@ -355,11 +355,11 @@ class Narration:
             yield OUTCOME
 
 
-def _forces_of(episode: Episode) -> tuple[bool, bool]:
+def _forces_of(episode: CrisisRecord) -> tuple[bool, bool]:
     return bool(episode.contingents), episode.own_help is not None
 
 
-def _attempt_of(episode: Episode) -> int:
+def _attempt_of(episode: CrisisRecord) -> int:
     return 0 if episode.roll_call is None else int(episode.roll_call.ruling.attempt)
 
 

@@ -1,6 +1,5 @@
 """Compare a watched history with others: its crisis under the other voting rule or with other draws, and its source."""
 
-from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.what_if import CONTINUATIONS
 from sim.gui.i18n import translate
@@ -9,10 +8,11 @@ from sim.gui.screens.scene.war_records import Advance
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.fighting import occupied_words
 from sim.gui.screens.watch.programme import Act, Replay
+from sim.narration.crises import CrisisRecord
 from sim.rules.vocab.number_format import percent
 
 
-def with_samples(stage: Stage, samples: tuple[Episode, ...] | None) -> Stage:
+def with_samples(stage: Stage, samples: tuple[CrisisRecord, ...] | None) -> Stage:
     """Return a stage that says how its crisis ends with other draws. `samples` is None while they are simulated."""
     text = translate("The same crisis, simulated {n} times from its outbreak with other random numbers.", n=CONTINUATIONS)
     tally = results.shares_of(samples) if samples else (Block(translate("Simulating …")),)

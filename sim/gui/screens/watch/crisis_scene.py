@@ -3,7 +3,6 @@
 import numpy as np
 
 from sim.game.briefs.war_reports import rounded
-from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate
@@ -11,6 +10,7 @@ from sim.gui.illustration_choice import in_climate
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import BETWEEN_STATES, PICTURES, chamber_on
+from sim.narration.crises import CrisisRecord
 from sim.narration.names import sentence_case
 from sim.narration.sentences import EventContext, describe_event
 from sim.rules.compiler import call
@@ -28,7 +28,7 @@ STAKES = translatable({
 class CrisisScene:
     """A crisis on the morning after its outbreak. That day is simulated again, so build it outside a frame."""
 
-    def __init__(self, history: Story, episode: Episode, palette: str) -> None:
+    def __init__(self, history: Story, episode: CrisisRecord, palette: str) -> None:
         self.history, self.episode, self.palette = history, episode, palette
         self.is_watched = isinstance(history, History)
         self.chamber = chamber = chamber_on(history, episode.day + 1, episode.council)

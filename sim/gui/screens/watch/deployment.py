@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from sim.game.watch.episodes import MUSTER, Contingent
 from sim.game.watch.senders import force_index
 from sim.gui.date_format import format_day
 from sim.gui.i18n import chosen, translate, translate_plural
@@ -21,6 +20,7 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import DEPLOYMENT, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.non_senders import stance_at_home
+from sim.narration.crises import MUSTER, Contingent
 from sim.narration.names import instrument_words, sentence_case
 from sim.rules.vocab import contingents, kinds
 from sim.utils.language.messages import translatable

@@ -9,7 +9,6 @@ from sim.game.battles.balance import read_balance
 from sim.game.battles.fight_day import FightDay, read_fight
 from sim.game.briefs.dispatches import dispatches_of
 from sim.game.briefs.war_reports import battle_words, course_words, end_words
-from sim.game.watch.episodes import Episode
 from sim.game.watch.story import Story
 from sim.gui.i18n import chosen, translate, translate_plural
 from sim.gui.screens.scene.stage import Card, Stage
@@ -22,6 +21,7 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import FIGHTING, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.outcome import outcome_title
+from sim.narration.crises import CrisisRecord
 from sim.narration.names import sentence_case
 from sim.rules.charter.contributions import ANSWER_NO
 from sim.rules.orders.troop_orders import side_seen_by, theatre_of
@@ -35,14 +35,14 @@ CLOSE_KM = 450.0
 """The least width of a map whose subject is a town on an earlier front."""
 
 
-def mornings_of(story: Story, episode: Episode) -> range:
+def mornings_of(story: Story, episode: CrisisRecord) -> range:
     """Return the mornings on which a crisis can be seen, up to the one after its end."""
     return range(
         max(episode.day + 1, story.first_day), 1 + (story.last_day if episode.ending is None else episode.ending["day"] + 1)
     )
 
 
-def _days_of(story: Story, episode: Episode, slot: int, first: int, last: int) -> tuple[FightDay, ...]:
+def _days_of(story: Story, episode: CrisisRecord, slot: int, first: int, last: int) -> tuple[FightDay, ...]:
     """Return some mornings of a fight, more of them from its first days, in which most happens."""
     days = {*(first - 1 + np.geomspace(1, last - first + 1, MOST_MORNINGS).round()).astype(int).tolist(), last - 1}
     days |= {int(row["day"]) + after for row in captures_in(story.events, episode.serial) for after in (0, 1)}
@@ -150,7 +150,7 @@ class LostLand:
                 view = view._replace(subject=towns, narrowest=CLOSE_KM)
         return stage._replace(map=view) if occupied else stage
 
-    def _left_by(self, story: Story, episode: Episode, last: int) -> tuple[tuple[Geography, tuple[float, ...]], ...]:
+    def _left_by(self, story: Story, episode: CrisisRecord, last: int) -> tuple[tuple[Geography, tuple[float, ...]], ...]:
         if episode.serial not in self._ground:
             beat = fighting_beat(CrisisScene(story, episode, "standard"), last - 1, last)
             war = beat and beat.stage.war

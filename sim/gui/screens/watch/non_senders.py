@@ -2,10 +2,10 @@
 
 import numpy as np
 
-from sim.game.watch.episodes import Episode
 from sim.game.watch.senders import force_index
 from sim.gui.i18n import translate
 from sim.gui.screens.scene.stage import Stance
+from sim.narration.crises import CrisisRecord
 from sim.rules.charter.contributions import ANSWER_NO, ANSWER_YES
 from sim.rules.compiler import call
 from sim.rules.vocab import contingents, kinds
@@ -13,7 +13,7 @@ from sim.rules.world.layout import World
 from sim.rules.world.military.belligerents import fights_at_home
 
 
-def stance_at_home(world: World, episode: Episode, state: int) -> tuple[Stance | None, str]:
+def stance_at_home(world: World, episode: CrisisRecord, state: int) -> tuple[Stance | None, str]:
     """Return the stance and the reason of a member without a contingent. It has none before the council's force has set out."""
     if not episode.contingents or (force := force_index(world, episode.forces[0])) < 0:
         return None, ""
@@ -24,7 +24,7 @@ def stance_at_home(world: World, episode: Episode, state: int) -> tuple[Stance |
     return Stance(translate("Sends none"), "minus", "second"), "" if is_own_choice else _reason(world, episode, state, row)
 
 
-def _reason(world: World, episode: Episode, state: int, contingent: np.record) -> str:
+def _reason(world: World, episode: CrisisRecord, state: int, contingent: np.record) -> str:
     if contingent["answer"] == ANSWER_NO and call(fights_at_home, world, state):
         return translate("Its army is fighting at home")
     vote, is_for = episode.deciding_vote, episode.choice_of(state) == kinds.YES

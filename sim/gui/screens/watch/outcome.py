@@ -2,7 +2,6 @@
 
 import numpy as np
 
-from sim.game.watch.episodes import is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, Stage, Stance
@@ -10,6 +9,7 @@ from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import OUTCOME, Beat, chamber_on
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.narration.appeals import format_delay
+from sim.narration.crises import is_about_troops
 from sim.narration.names import sentence_case
 from sim.narration.refusals import MANY
 from sim.narration.script import crises_off_land, outcome_to_tell

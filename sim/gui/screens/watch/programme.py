@@ -5,7 +5,6 @@ from functools import partial
 from statistics import fmean
 from typing import NamedTuple, TypeVar, cast
 
-from sim.game.watch.episodes import Episode
 from sim.game.watch.history import History
 from sim.game.watch.what_if import continuations, follows_source, others_follow_source, under_rule
 from sim.gui.i18n import text_languages
@@ -15,6 +14,7 @@ from sim.gui.screens.watch.bridges import bridge_before, ending_of, opening_of
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.fighting import LostLand
 from sim.gui.screens.watch.timeline import Stop, stops_of
+from sim.narration.crises import CrisisRecord
 from sim.rules.vocab import kinds
 
 T = TypeVar("T")
@@ -40,7 +40,7 @@ def _looking_ahead(beats: list[Beat], horizon: int) -> Iterator[Beat]:
         shown = beat.last_day
 
 
-def is_by_ballot(history: History, episode: Episode) -> bool:
+def is_by_ballot(history: History, episode: CrisisRecord) -> bool:
     """Return whether a crisis's deciding vote, or else one on troops, counts votes instead of needing consensus."""
     vote = episode.roll_call
     day, matter = (episode.day, kinds.USE_OF_FORCE) if vote is None else (int(vote.ruling.day), int(vote.ruling.matter))
@@ -65,8 +65,8 @@ class Replay(NamedTuple):
 
     history: History
     act: int
-    before: Episode
-    after: Episode | None
+    before: CrisisRecord
+    after: CrisisRecord | None
 
 
 def _act(history: History, act: int, palette: str) -> Act:
@@ -90,7 +90,7 @@ def _giving_way(items: Iterable[T]) -> Iterator[T]:
         yield item
 
 
-def _samples(history: History, act: int) -> tuple[Episode, ...]:
+def _samples(history: History, act: int) -> tuple[CrisisRecord, ...]:
     return tuple(_giving_way(continuations(history, history.episodes[act])))
 
 
@@ -133,7 +133,7 @@ class Programme:
         """Return an act's crisis under the other voting rule, with the same draws."""
         return self._result(self._stages, partial(_replay, history, act))
 
-    def samples(self, history: History, act: int) -> tuple[Episode, ...] | None:
+    def samples(self, history: History, act: int) -> tuple[CrisisRecord, ...] | None:
         """Return the continuations of an act's crisis with other draws."""
         return self._result(self._shares, partial(_samples, history, act))
 

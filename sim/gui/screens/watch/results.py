@@ -6,10 +6,10 @@ from datetime import date
 
 from sim.game.briefs import wording
 from sim.game.briefs.war_reports import rounded
-from sim.game.watch.episodes import ADOPTED, MUSTER, Answer, Episode, is_about_troops
 from sim.gui.i18n import chosen, translate
 from sim.gui.screens.scene.stage import Block, Stance
 from sim.gui.screens.voting.vote_count import GROUND_WORDS
+from sim.narration.crises import ADOPTED, MUSTER, Answer, CrisisRecord, is_about_troops
 from sim.narration.names import sentence_case
 from sim.narration.outcomes import outcome_label
 from sim.narration.refusals import Ground, Refusal, ground_of_force, refusal_of
@@ -52,7 +52,7 @@ def troops_words(troops: float) -> str:
     return translate("{n:,.0f} troops", n=troops)
 
 
-def troops_of(episode: Episode) -> float:
+def troops_of(episode: CrisisRecord) -> float:
     """Return the troops that the council sent. Each contingent is rounded, so that the parts add up."""
     return sum(round(contingent.troops) for contingent in episode.contingents)
 
@@ -74,7 +74,7 @@ def _help_words(measure: int, has_appealed: bool) -> str:
     return sentence_case(measure_words(measure)) if measure else translate("No help")
 
 
-def absence_words(episode: Episode) -> str:
+def absence_words(episode: CrisisRecord) -> str:
     """Return why no troops have come although the council agreed: they are yet to, or the ground of their absence."""
     vote, ending = episode.roll_call, episode.ending
     if ending is None:
@@ -83,7 +83,7 @@ def absence_words(episode: Episode) -> str:
     return translate(GROUND_WORDS[ground_of_force(is_overtaken or episode.was_recalled, is_overtaken)])
 
 
-def result_of(episode: Episode, heading: str) -> Block:
+def result_of(episode: CrisisRecord, heading: str) -> Block:
     """Return what came to the target's help, and how the crisis ended."""
     own = 0 if episode.own_help is None else round(episode.own_help.troops)
     if episode.contingents:
@@ -98,7 +98,7 @@ def result_of(episode: Episode, heading: str) -> Block:
     return Block(heading, help, "good" if episode.helpers else "text", detail)
 
 
-def compared_result(episode: Episode, heading: str) -> Block:
+def compared_result(episode: CrisisRecord, heading: str) -> Block:
     """Return `result_of` with the death toll, for one side of a comparison."""
     block = result_of(episode, heading)
     return block._replace(detail="\n".join(filter(None, (block.detail, dead_words(episode.dead)))))
@@ -117,7 +117,7 @@ def recorded_result(occasion: Occasion, kind: int) -> Block:
     return Block(heading, help, "good" if occasion.outcome == "deployment" else "text", detail)
 
 
-def origin_words(episode: Episode, is_scripted: bool, occasion: Occasion | None, is_fiction: bool) -> str:
+def origin_words(episode: CrisisRecord, is_scripted: bool, occasion: Occasion | None, is_fiction: bool) -> str:
     """Return how a crisis relates to the record, or "" if it is on record in the same year."""
     if not is_scripted:
         return translate("This crisis is simulated.")
@@ -129,7 +129,7 @@ def origin_words(episode: Episode, is_scripted: bool, occasion: Occasion | None,
     return translate("Its date is simulated: on record it came in {year}.", year=occasion.first.year) if is_moved else ""
 
 
-def difference_words(before: Episode, after: Episode | None) -> str:
+def difference_words(before: CrisisRecord, after: CrisisRecord | None) -> str:
     """Return what another voting rule changes in a crisis, or why it changes nothing."""
     if after is None:
         return translate("Under this rule the crisis does not break out.")
@@ -157,7 +157,7 @@ def difference_words(before: Episode, after: Episode | None) -> str:
     return translate("Nothing changes: too few members are in favour under either rule.")
 
 
-def shares_of(samples: Sequence[Episode]) -> tuple[Block, Block]:
+def shares_of(samples: Sequence[CrisisRecord]) -> tuple[Block, Block]:
     """Return the commonest answers and outcomes among the continuations of a crisis."""
 
     def commonest(labels: Counter[str]) -> tuple[tuple[str, float], ...]:

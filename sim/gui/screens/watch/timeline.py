@@ -5,7 +5,6 @@ from datetime import date
 from functools import partial
 from typing import NamedTuple
 
-from sim.game.watch.episodes import Answer
 from sim.game.watch.history import History
 from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
@@ -20,6 +19,7 @@ from sim.gui.screens.scene.sites import site_of
 from sim.gui.screens.scene.text import LEAST_TEXT
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.results import ANSWERS, answer_words
+from sim.narration.crises import Answer
 from sim.narration.names import sentence_case
 from sim.utils.language.messages import translatable
 

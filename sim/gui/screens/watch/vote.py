@@ -3,7 +3,6 @@
 from datetime import date
 
 from sim.game.briefs.wording import states_words
-from sim.game.watch.episodes import ADOPTED, Episode, has_stands, is_about_troops
 from sim.game.watch.story import Story
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
@@ -14,6 +13,7 @@ from sim.gui.screens.scene.stage import Block, Stage
 from sim.gui.screens.watch import results
 from sim.gui.screens.watch.beats import BETWEEN_STATES, RENEWAL, ROLL_CALL, Beat, chamber_on, shown_ruling
 from sim.gui.screens.watch.crisis_scene import CrisisScene
+from sim.narration.crises import ADOPTED, CrisisRecord, has_stands, is_about_troops
 from sim.narration.names import sentence_case
 from sim.narration.phrases import BECAUSE
 from sim.narration.positions.motives import MOTIVES
@@ -53,7 +53,7 @@ def roll_call_beat(scene: CrisisScene) -> Beat | None:
     return Beat(ROLL_CALL, stage, day, day)
 
 
-def with_dropped_objections(stage: Stage, before: Episode, after: Episode, names: Names) -> Stage:
+def with_dropped_objections(stage: Stage, before: CrisisRecord, after: CrisisRecord, names: Names) -> Stage:
     """Return the roll call of a replay by majority, which names the members whose veto has become an abstention."""
     states = (names.state(seat.state) for seat in stage.seats)
     yielding = [state for state in states if (before.choice_of(state), after.choice_of(state)) == (kinds.NO, kinds.ABSTAIN)]

@@ -1,4 +1,4 @@
-"""One crisis as its council met it: the appeal, the deciding vote, the troops and the outcome, all read from a run's logs."""
+"""The record of a crisis, read from a run's logs: the appeal, the deciding vote, the deals, the troops and the outcome."""
 
 from collections.abc import Iterable, Sequence
 from typing import Literal, NamedTuple
@@ -28,7 +28,7 @@ class Contingent(NamedTuple):
     last_day: int
 
 
-class Episode(NamedTuple):
+class CrisisRecord(NamedTuple):
     """A crisis before one council.
 
     Attributes:
@@ -198,16 +198,41 @@ def council_of(opening: np.record, events: np.ndarray, rulings: Sequence[Ruling]
     """Return whose story a crisis is: the organisation in focus, unless only another was asked or sent troops."""
     serial = int(opening["subject"])
     asked = [int(row["organisation"]) for row in rows_of(events, kinds.E_APPEAL, serial)]
-    senders = [
-        int(one.ruling.organisation)
-        for one in rulings
-        if one.ruling.crisis == serial and one.ruling.instrument in kinds.TROOPS and one.ruling.verdict in ADOPTED
-    ]
+    senders = [int(one.ruling.organisation) for one in rulings if one.ruling.crisis == serial and sends_troops(one)]
     return focus if focus in (*asked, *senders) else next(iter(asked), focus)
 
 
-def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: Sequence[Ruling]) -> Episode:
-    """Return the episode of a crisis before a council, from logs that begin no later than its `opening` row."""
+def sends_troops(one: Ruling) -> bool:
+    """Return whether a decision grants troops. The renewal of a mandate does not."""
+    row = one.ruling
+    return bool(row.instrument in kinds.TROOPS and row.verdict in ADOPTED and not row.claim and row.business != deals.RENEWAL)
+
+
+def decision_of_force(mobilised: np.record, rulings: Iterable[Ruling]) -> Ruling | None:
+    """Return the decision for which a force was mobilised, or None if it was sent without one."""
+    key = (mobilised["day"], mobilised["organisation"], mobilised["who"], mobilised["detail"])
+    same = (one for one in rulings if (one.ruling.day, one.ruling.organisation, one.ruling.target, one.ruling.instrument) == key)
+    return next(filter(sends_troops, same), None)
+
+
+def vote_bought(deal: np.record, rulings: Iterable[Ruling]) -> Ruling | None:
+    """Return the motion on which a state voted as it was paid to, or None if it did not.
+
+    A deal's row names no motion, so the result is also None if several were pending.
+    """
+    choice = {deals.YES: kinds.YES, deals.NO: kinds.NO}.get(int(deal["detail"]) % deals.TERM_BASE)
+    pending = [
+        one
+        for one in rulings
+        if one.ruling.organisation == deal["organisation"] and one.ruling.asked_on <= deal["day"] <= one.ruling.day
+    ]
+    if len({int(one.ruling.crisis or one.ruling.serial) for one in pending}) != 1:
+        return None
+    return next((one for one in pending if one.votes["choice"][deal["whom"]] == choice), None)
+
+
+def read_crisis(opening: np.record, council: int, events: np.ndarray, rulings: Sequence[Ruling]) -> CrisisRecord:
+    """Return the record of a crisis before a council, from logs that begin no later than its `opening` row."""
     serial = int(opening["subject"])
     appeals = [row for row in rows_of(events, kinds.E_APPEAL, serial) if row["organisation"] == council]
     own = tuple(
@@ -215,9 +240,10 @@ def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: 
         for one in rulings
         if one.ruling.crisis == serial and one.ruling.organisation == council and one.ruling.business != deals.RENEWAL
     )
-    sent_on = [int(one.ruling.day) for one in own if one.ruling.instrument in kinds.TROOPS and one.ruling.verdict in ADOPTED]
-    is_force = (events["kind"] == kinds.E_MOBILISED) & (events["organisation"] == council) & (events["who"] == opening["who"])
-    forces = tuple(events[index] for index in np.flatnonzero(is_force & np.isin(events["day"], sent_on)))
+    sending = [*filter(sends_troops, own)]
+    sent_on = [int(one.ruling.day) for one in sending]
+    mobilised = (events[index] for index in np.flatnonzero(events["kind"] == kinds.E_MOBILISED)) if sending else ()
+    forces = tuple(row for row in mobilised if decision_of_force(row, sending) is not None)
     endings = rows_of(events, kinds.E_OUTCOME, serial) or rows_of(events, kinds.E_CRISIS_ENDED, serial)
     appeal = max(appeals, key=lambda row: BY_STRENGTH.index(int(row["detail"])), default=None)
     arrivals = [row for force in forces for row in rows_of(events, kinds.E_ARRIVED, int(force["subject"]))]
@@ -225,7 +251,7 @@ def read_episode(opening: np.record, council: int, events: np.ndarray, rulings: 
     alone = [row for row in rows_of(events, kinds.E_TROOPS_ARRIVED, serial) if sent is not None and row["who"] == sent["who"]]
     earlier = [one for one in own if len(appeals) > 1 and one.ruling.day < appeals[-1]["day"] and is_about_troops(one)]
     refusals = (one for one in earlier if has_stands(one) and one.ruling.verdict not in ADOPTED)
-    return Episode(
+    return CrisisRecord(
         opening, council, appeal, own, forces, _contingents(arrivals), next(iter(endings), None), patron_sent=sent,
         own_help=next(iter(_contingents(alone)), None), is_bought=bool(rows_of(events, kinds.E_HELP_BOUGHT, serial)),
         has_rapid_force=any(rows_of(events, kinds.E_RAPID_FORCE_FIRST, int(force["subject"])) for force in forces),
@@ -248,7 +274,7 @@ def merge_contingents(parts: Iterable[Contingent]) -> tuple[Contingent, ...]:
     return tuple(sorted((one for one in merged.values() if round(one.troops) > 0), key=lambda one: -one.troops))
 
 
-def find_again(episode: Episode, events: np.ndarray, rulings: Sequence[Ruling]) -> Episode | None:
+def find_again(episode: CrisisRecord, events: np.ndarray, rulings: Sequence[Ruling]) -> CrisisRecord | None:
     """Return the same crisis in the logs of another history, or None if it does not break out there."""
     is_same = np.all([events[field] == episode.opening[field] for field in ("kind", "day", "who", "whom", "detail")], axis=0)
-    return next((read_episode(events[index], episode.council, events, rulings) for index in np.flatnonzero(is_same)), None)
+    return next((read_crisis(events[index], episode.council, events, rulings) for index in np.flatnonzero(is_same)), None)

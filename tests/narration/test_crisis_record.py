@@ -1,0 +1,85 @@
+"""Batches, `explain` and the article say of a crisis what its record says."""
+
+from datetime import date
+
+import numpy as np
+import polars as pl
+import pytest
+
+from sim import lab
+from sim.narration.crises import council_of, decision_of_force, read_crisis, vote_bought
+from sim.narration.crisis_story import deciding_votes
+from sim.rules.engine.run import Run
+from sim.rules.vocab import deals, kinds, theatre
+from sim.scenario.build import build
+from sim.scenario.load import load
+
+pytestmark = pytest.mark.extended
+
+WORLDS = ("real-timeline", "siberia", "preserved-ussr")
+SEEDS = range(1, 11)
+
+
+def histories(world):
+    start = build(load(world))
+    return start, {seed: Run(start, seed).finish() for seed in SEEDS}
+
+
+def records(start, events, rulings):
+    focus = int(start.space.world.now["focus"][0])
+    openings = (events[index] for index in np.flatnonzero(events["kind"] == kinds.E_CRISIS_OPENED))
+    return [read_crisis(one, council_of(one, events, rulings, focus), events, rulings) for one in openings]
+
+
+@pytest.mark.parametrize("world", WORLDS)
+def test_a_batch_s_columns_are_those_of_the_record(world, tmp_path):
+    lab.batch(world, runs=len(SEEDS), seed=1, jobs=1, out=tmp_path / "out")
+    rows = {(row["seed"], row["crisis"]): row for row in pl.read_parquet(tmp_path / "out" / "crises.parquet").to_dicts()}
+    start, runs = histories(world)
+    appeals = 0
+    for seed, logs in runs.items():
+        for record in (one for one in records(start, *logs) if one.appeal is not None):
+            row, appeals = rows[seed, record.serial], appeals + 1
+            assert row["date"] == date.fromordinal(record.day) and row["appealed"]
+            assert row["organisation"] == start.names.organisations[record.council]
+            assert (row["sought"], row["response"]) == (kinds.INSTRUMENTS[record.asked], kinds.INSTRUMENTS[record.granted])
+            assert (row["own_help_arrived"], row["help_bought"]) == (record.own_help is not None, record.is_bought)
+            assert (
+                row["troops_arrived"] == bool(record.contingents) or row["best_response"] != row["response"] or row["also_asked"]
+            )
+            if record.outcome not in (None, theatre.RUNNING):
+                assert (row["outcome"], row["dead"]) == (theatre.OUTCOMES[record.outcome], pytest.approx(record.dead))
+    assert appeals > 30
+
+
+@pytest.mark.parametrize("world", WORLDS)
+def test_each_force_has_its_own_decision_and_each_grant_of_troops_its_force(world):
+    (start, runs), forces = histories(world), 0
+    for events, rulings in runs.values():
+        found = [decision_of_force(row, rulings) for row in events[events["kind"] == kinds.E_MOBILISED]]
+        assert len({int(one.ruling.serial) for one in found if one is not None}) == len(found)
+        assert all(bool(one.forces) == (one.granted in kinds.TROOPS) for one in records(start, events, rulings))
+        forces += len(found)
+    assert forces > 5
+
+
+def test_explain_shows_the_vote_that_a_spectator_sees():
+    start, runs = histories("real-timeline")
+    later = 0
+    for events, rulings in runs.values():
+        for record in records(start, events, rulings):
+            if (vote := record.deciding_vote) is not None and vote.ruling.verdict != kinds.WITHDRAWN:
+                assert [one.ruling.serial for one in deciding_votes(record.rulings, events)] == [vote.ruling.serial]
+                later += vote is not next(one for one in record.rulings if one.votes["choice"].any())
+    assert later
+
+
+def test_a_broken_promise_buys_no_vote():
+    fates = set()
+    for world in WORLDS:
+        for events, rulings in histories(world)[1].values():
+            broken = events[(events["kind"] == kinds.E_PROMISE_BROKEN) & np.isin(events["detail"], (deals.YES, deals.NO))]
+            for deal in events[events["kind"] == kinds.E_DEAL]:
+                is_broken = (deal["subject"], deal["whom"]) in broken[["subject", "who"]].tolist()
+                fates.add((is_broken, vote_bought(deal, rulings) is not None))
+    assert fates >= {(True, False), (False, True)} and (True, True) not in fates
