@@ -67,6 +67,7 @@ class RuleInForce(NamedTuple):
     Attributes:
         tolerated: The noes that a consensus survives.
         vetoes: The holders of a veto that `text` names. If noes are tolerated, these are all who can block a motion alone.
+        needs_yes: Whether the motion adds obligations, so that an abstention counts against it under any rule.
     """
 
     rule: str
@@ -77,6 +78,7 @@ class RuleInForce(NamedTuple):
     limited_format: bool
     tolerated: int = 0
     vetoes: tuple[str, ...] = ()
+    needs_yes: bool = False
 
     @property
     def is_blocked_by_any_no(self) -> bool:
@@ -111,10 +113,15 @@ class CharterText(NamedTuple):
         return lines
 
 
-def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Names, claim: int = 0) -> RuleInForce:
-    """Return a council's current procedure for a matter, or for a ruling on a `claim`, with its article."""
+def rule_in_force(
+    space: StateBuffer, organisation: int, matter: int, names: Names, claim: int = 0, needs_yes: bool = False
+) -> RuleInForce:
+    """Return a council's current procedure for a matter, or for a ruling on a `claim`, with its article.
+
+    `needs_yes` is for an amendment that adds obligations.
+    """
     row = space.world.procedures[organisation, matter]
-    is_limited = int(row.limited_format) == 1 and not claim
+    is_limited = int(row.limited_format) == 1 and not claim and not needs_yes
     consent = matter == kinds.FOREIGN_BASE and int(space.world.charters["base_consent"][organisation]) == 1
     tolerated, vetoes = int(call(noes_tolerated, space.world, organisation, matter)), [int(row.veto)]
     if tolerated:
@@ -132,7 +139,9 @@ def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Nam
         phrases.append(Message("a ruling binds all members"))
     if int(row.absence_blocks) == 1:
         phrases.append(Message("absent members count as objecting"))
-    if int(row.abstention_counts) == 1:
+    if needs_yes:
+        phrases.append(Message("it adds obligations, so abstentions count against"))
+    elif int(row.abstention_counts) == 1:
         phrases.append(Message("abstentions count towards the total"))
     if int(row.parties_vote) == 0:
         phrases.append(Message("parties to the dispute do not vote"))
@@ -141,7 +150,7 @@ def rule_in_force(space: StateBuffer, organisation: int, matter: int, names: Nam
     article = names.article(organisation, claim or law.OF_MATTER[matter], int(space.world.now["day"][0]))
     holders = tuple(names.states[state] for state in vetoes if state >= 0)
     text = join_messages("; ", phrases)
-    return RuleInForce(rule, article, text, float(row.majority), float(row.quorum), is_limited, tolerated, holders)
+    return RuleInForce(rule, article, text, float(row.majority), float(row.quorum), is_limited, tolerated, holders, needs_yes)
 
 
 class CharterDescriber(NamedTuple):

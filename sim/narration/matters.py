@@ -11,7 +11,6 @@ import numpy as np
 from sim.narration.appeals import AppealSummary
 from sim.narration.course_notes import GOES
 from sim.narration.events import VOTE_RESULTS
-from sim.narration.front_captures import CAPTURES
 from sim.narration.names import state_in_sentence
 from sim.narration.narrator import Narrator
 from sim.narration.phrases import ONE_WITHDRAWN
@@ -67,10 +66,6 @@ STAYED_HOME = Message(
 )
 SEQUELS = (kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_ALIENATED)
 """Event kinds that complete the line on a change of leader or on an exit."""
-AFTER_FIGHTING = (
-    kinds.E_CALLED_UP, kinds.E_WAVE_GATHERS, kinds.E_CEASEFIRE_OFFERED, kinds.E_PEACE_SOUGHT, kinds.E_FIGHTS_ON, kinds.E_YIELDED,
-)  # fmt: skip
-"""Decisions that are made after a day's fighting, although the engine logs them before that day's captures."""
 REMEMBERED = 100.0
 """Minimum number of deaths for reporting a conflict that is absorbed into a larger one."""
 A_WEEK = 7
@@ -108,11 +103,6 @@ class Matter:
 def closed_on(matter: Matter) -> int | None:
     """Return the day on which the matter's appeal was answered, or None."""
     return matter.appeal.closed_on if matter.appeal is not None else None
-
-
-def _follows_fighting(row: np.record, capture: np.record) -> bool:
-    """Return whether a row is a decision in the war of a capture, on its day."""
-    return bool(row.kind in AFTER_FIGHTING and (row.day, row.subject) == (capture.day, capture.subject))
 
 
 class MatterGrouper:
@@ -189,12 +179,9 @@ class MatterGrouper:
             self.fought_over.add(int(row.subject))
 
     def add(self, row: np.record, text: str = "", is_open: bool = False) -> Matter:
-        """Start a new matter with a row. A capture goes before the decisions that follow from it."""
-        matter, index = Matter(int(row.day), [row], text, is_open), len(self.matters)
-        while row.kind in CAPTURES and index > 0 and _follows_fighting(self.matters[index - 1].rows[0], row):
-            index -= 1
-        self.matters.insert(index, matter)
-        return matter
+        """Start a new matter with a row."""
+        self.matters.append(Matter(int(row.day), [row], text, is_open))
+        return self.matters[-1]
 
     def take(self, row: np.record) -> None:
         """Process one row of the engine's chronicle: start a matter, add the row to one, or drop it."""

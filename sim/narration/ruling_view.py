@@ -44,6 +44,8 @@ class RulingView(NamedTuple):
     is_renewal: bool = False
     holdout: str | None = None
     """The member for whose vote the motion was reduced."""
+    needs_yes: bool = False
+    """Whether it adds obligations, so that an abstention counts against it."""
 
     @property
     def date(self) -> datetime.date:
@@ -96,4 +98,5 @@ def decided(ruling: Ruling, names: Names) -> RulingView:
         case_name(r.claim),
         bool(r.business == deals.RENEWAL),
         holdout_of(r, names),
+        bool(ruling.votes["is_obliged"].any()),
     )

@@ -9,10 +9,13 @@ import pytest
 from sim import lab
 from sim.narration.crises import council_of, decision_of_force, read_crisis, vote_bought
 from sim.narration.crisis_story import deciding_votes
+from sim.narration.front_captures import CAPTURES
+from sim.narration.short_chronicle import OF_A_ROUND
 from sim.rules.engine.run import Run
 from sim.rules.vocab import deals, kinds, theatre
 from sim.scenario.build import build
-from sim.scenario.load import load
+from sim.scenario.load import load, load_text
+from sim.scenario.record.late_start import build_at_start
 
 pytestmark = pytest.mark.extended
 
@@ -83,3 +86,16 @@ def test_a_broken_promise_buys_no_vote():
                 is_broken = (deal["subject"], deal["whom"]) in broken[["subject", "who"]].tolist()
                 fates.add((is_broken, vote_bought(deal, rulings) is not None))
     assert fates >= {(True, False), (False, True)} and (True, True) not in fates
+
+
+def test_the_engine_logs_a_day_s_captures_before_its_decisions():
+    invasion = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
+    start = build_at_start(load_text(f"format: 9\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {invasion}\n"))
+    orders = set()
+    for seed in range(1, 60):
+        events, _ = Run(start, seed).finish()
+        decisions = events[np.isin(events["kind"], OF_A_ROUND)]
+        for capture in events[np.isin(events["kind"], CAPTURES)]:
+            same = decisions[(decisions["day"] == capture["day"]) & (decisions["subject"] == capture["subject"])]
+            orders |= {*(same["serial"] > capture["serial"]).tolist()}
+    assert orders == {True}

@@ -42,7 +42,7 @@ def vote_brief(council: Council, serial: int) -> Brief:
         title, kicker = wording.crisis_title(game.space, names, motion.crisis), _appellant(council, motion)
     else:
         proposer = wording.states_words(names, names.state(motion.proposer)) if _is_proposer_present(motion) else ""
-        kicker = translate("{state} proposes", language, state=proposer) if proposer else translate("The council votes", language)
+        kicker = translate("{state} proposes", language, state=proposer) if proposer else ""
         title, question = split_measures(motion.words, language)
         question = f"{question} {further_changes(council, serial)}".strip()
     if motion.claim is not None and council.allows_some_troops(motion):
@@ -58,11 +58,12 @@ def vote_brief(council: Council, serial: int) -> Brief:
         kicker, title or question, question if title else "",
         translate("Do you go?" if is_asked_to_go else "How do you vote?", language),
         dict(_ballots(council, motion, is_asked_to_go) if council.seat else ()),
-        wording.rule_words(game.space, names, organisation, matter),
+        wording.rule_words(game.space, names, organisation, matter, motion.rule.needs_yes),
         stands_on(council, motion), (*_last_offer(council, serial),),
         motion.organisation, max(0, motion.crisis),
     )  # fmt: skip
-    return as_renewal(council, motion, brief) if motion.is_renewal else brief
+    brief = as_renewal(council, motion, brief) if motion.is_renewal else brief
+    return brief._replace(kicker=_with_body(council, organisation, brief.kicker))
 
 
 def further_changes(council: Council, serial: int) -> str:
@@ -130,10 +131,19 @@ def _last_offer(council: Council, serial: int) -> Iterator[Reading]:
         yield Reading(translate("Your offer to {state}", language, state=state), translate(words, language), tone)
 
 
+def _with_body(council: Council, organisation: int, kicker: str) -> str:
+    """Return the kicker of a vote, with the body that votes unless it is the alliance in focus."""
+    game, language = council.game, council.game.names.language
+    if organisation == game.space.world.now["focus"][0]:
+        return kicker or translate("The council votes", language)
+    body = sentence_case(translate("{organisation} votes", language, organisation=game.names.called(organisation, game.day)))
+    return f"{body} · {kicker}" if kicker else body
+
+
 def _appellant(council: Council, motion: MotionReading) -> str:
     names, language = council.game.names, council.game.names.language
     if not _is_asked_for(council, motion):
-        return translate("The council votes", language)
+        return ""
     if motion.target == council.seat:
         return translate("Your appeal", language)
     state = wording.states_words(names, names.state(motion.target))

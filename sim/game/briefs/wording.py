@@ -95,9 +95,11 @@ def question_words(names: Names, subject: str, target: int) -> str:
     return question and sentence_case(translate(question, names.language, state=states_words(names, target)))
 
 
-def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> str:
-    """Return what it takes to carry or to stop a motion."""
+def rule_words(space: StateBuffer, names: Names, council: int, matter: int, needs_yes: bool = False) -> str:
+    """Return what it takes to carry or to stop a motion. `needs_yes` is for an amendment that adds obligations."""
     rule, language = rule_in_force(space, council, matter, names), names.language
+    if rule.is_blocked_by_any_no and (needs_yes or (rule.rule == "unanimity" and not rule.limited_format)):
+        return translate("One “no” or abstention stops it.", language)
     if rule.is_blocked_by_any_no:
         return translate("One “no” is a veto, and stops it.", language)
     if rule.rule == "leader":
@@ -106,15 +108,16 @@ def rule_words(space: StateBuffer, names: Names, council: int, matter: int) -> s
         words = translate("A single “no” is not enough to stop it.", language)
     elif rule.tolerated:
         words = translate("Two votes against are not enough to stop it.", language)
-    elif rule.rule == "simple_majority" and space.world.procedures["abstention_counts"][council, matter]:
-        words = translate("A majority decides. Abstentions count against.", language)
     elif rule.rule == "simple_majority":
-        words = translate("A majority decides. Abstentions do not count.", language)
+        words = translate("A majority decides.", language)
     elif rule.rule.startswith("majority_and"):
         double = RULES[kinds.DECISION_RULES.index(rule.rule)].fill(percent(rule.majority))
         words = f"{sentence_case(translate_message(double, language))}."
     else:
         words = translate("It takes {share} of the votes.", language, share=percent(rule.majority))
+    if not rule.tolerated:
+        counts = needs_yes or space.world.procedures["abstention_counts"][council, matter]
+        words += " " + translate("Abstentions count against." if counts else "Abstentions do not count.", language)
     members = np.flatnonzero(np.isin(space.world.seats["status"][council], kinds.IN)).tolist()
     holders = [state for state in members if call(can_block, space.world, council, matter, state)]
     return f"{words} {translate('Veto: {states}.', language, states=states_words(names, *holders))}" if holders else words

@@ -26,6 +26,7 @@ from sim.rules.orders.prices import open_crisis_index, open_motion_index
 from sim.rules.vocab import deals, kinds, law
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
+from sim.rules.world.queries import adds_obligations
 from sim.scenario.models.name_index import Names
 
 Aims = np.ndarray
@@ -293,13 +294,14 @@ def read(
     row, world, odds = reading.proposal, reading.space.world, reading.odds()
     states = (*names.states, None)
     clause = int(row.subject) if int(row.matter) == kinds.AMENDMENT else None
-    claim = read_claim(world, setting, row)
+    claim, needs_yes = read_claim(world, setting, row), bool(call(adds_obligations, world, reading.slot))
+    rule = rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim), needs_yes)
     return MotionReading(
         int(row.serial), names.organisations[int(row.organisation)], kinds.MATTERS[int(row.matter)],
         kinds.INSTRUMENTS[int(row.instrument)], kinds.INSTRUMENTS[int(row.sought)], states[int(row.target)],
         states[int(row.proposer)], int(row.crisis), float(row.burden), clause, float(row.value),
         date.fromordinal(int(row.opened)), date.fromordinal(int(row.deadline)),
-        rule_in_force(space, int(row.organisation), int(row.matter), names, int(row.claim)), refusal_of(reading, names),
+        rule, refusal_of(reading, names),
         tuple(voter(reading, state, names, odds[state]) for state in range(world.states.shape[0]) if reading.bars[state, 1] >= 0),
         chance_after_bids(space, reading) if with_bids else reading.chance(), describe_motion(row, names), claim,
         troop_chance(reading) if claim is not None and with_troops else None, reading.may_go_unpaid(),

@@ -104,12 +104,12 @@ def take_turn(world, setting, theatre, crisis):
     fallen = fallen_places(world, theatre)
     before = standing_of(world, theatre)
     simulate_step(world, setting, theatre, world.now[0].seed)
-    if has_rounds(contest):
-        log_decisions(world, theatre, before)
     note_fallen_places(world, theatre)
     for index in range(words.PLACES):
         if world.theatre_places[theatre, index].has_fallen != (fallen >> index) & 1:
             log_capture(world, theatre, index)
+    if has_rounds(contest):
+        log_decisions(world, theatre, before)
     if contest.standoff != words.RUNNING and not was_paused:
         attacker = world.theatre_sides[theatre, words.CHALLENGER].state  # -1 for rebels, whoever is behind them
         log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)

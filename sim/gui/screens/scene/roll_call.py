@@ -190,7 +190,7 @@ def roll_call_stage(chamber: Chamber, ruling: RulingView, view: MapView, spots: 
     else:
         kicker = translate("{organisation} votes", organisation=chamber.called)
     text = translate("Without a yes, the charter rules out these troops.") if ruling.claim is not None else ""
-    rule = rule_words(chamber.space, chamber.names, chamber.council, kinds.MATTERS.index(ruling.matter))
+    rule = rule_words(chamber.space, chamber.names, chamber.council, kinds.MATTERS.index(ruling.matter), ruling.needs_yes)
     card = Card("hall", kicker, question_of(chamber, ruling), text, rule, "gavel", "gold")
     verdict = verdict_of(chamber, ruling)
     counting = Block(

@@ -15,6 +15,7 @@ from sim.game.watch.played import PlayedStory
 from sim.gui.screens.play.prompts import bargains_with, prompt_of
 from sim.gui.screens.watch.vote import roll_call_of
 from sim.narration.names import describe_clause
+from sim.narration.ruling_view import decided
 from sim.rules.vocab import kinds, law
 from sim.rules.world.law import NUMBER
 
@@ -132,3 +133,27 @@ def test_a_card_that_replaces_an_event_does_not_say_that_it_will_not_happen():
     game = Game.start("real-timeline", 1, {"BLR": "person"}, bookmark="five-days-in-august")
     assert "will not happen" in effects_on(game, "BLR", "a-third-of-the-budget")["Sell the pipelines"]
     assert {"will not happen" in text for text in effects_on(game, "BLR", "it-was-your-turn").values()} == {False}
+
+
+def test_a_vote_on_new_obligations_says_that_an_abstention_stops_it():
+    table, notes = january("RUS"), set()
+    table.play(next(move for move in table.question.initiatives if move.category == "clause"))
+    council = Council(table.game, "RUS")
+    while (question := table.question).kind != VOTE or council.motion(question.turn.subject).matter != "amendment":
+        notes |= {question.briefs[0].note} if question.kind == VOTE else set()
+        table.play(PASS)
+    assert notes == {"One “no” is a veto, and stops it."}
+    assert question.briefs[0].note == "One “no” or abstention stops it." and "abstentions count against" in question.text
+    table.play("vote:abstain")
+    table.play_out(lambda table: PASS)
+    (vote,) = (decided(one, table.game.names) for one in table.game.branch.rulings if one.ruling.serial == question.turn.subject)
+    assert vote.needs_yes and not vote.passed
+
+
+def test_a_vote_of_another_body_names_it():
+    table = january("ARM", ask=[VOTE])
+    game, serial = table.game, table.question.turn.subject
+    assert "votes" not in vote_brief(Council(game, "ARM"), serial).kicker
+    game.space.world.now["focus"] = game.names.organisation("CIS")
+    game._moved()
+    assert vote_brief(Council(game, "ARM"), serial).kicker.startswith("The CSTO votes · Kazakhstan ")

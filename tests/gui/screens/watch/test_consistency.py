@@ -132,11 +132,13 @@ def test_a_replay_puts_the_same_question_on_the_same_day(world):
 
 
 @pytest.mark.parametrize(("counts", "text"), [(0, "Abstentions do not count."), (1, "Abstentions count against.")])
-def test_a_majority_rule_says_how_abstentions_count(counts, text):
+@pytest.mark.parametrize("rule", ["simple_majority", "qualified_majority"])
+def test_a_majority_rule_says_how_abstentions_count(rule, counts, text):
     history, _ = featured("siberia")
     space = history.morning_of(history.episodes[0].day)[0].space
-    space.world.procedures["rule"], space.world.procedures["abstention_counts"] = kinds.SIMPLE_MAJORITY, counts
+    space.world.procedures["rule"], space.world.procedures["abstention_counts"] = kinds.DECISION_RULES.index(rule), counts
     assert text in rule_words(space, history.names, history.focus, kinds.USE_OF_FORCE)
+    assert "count against" in rule_words(space, history.names, history.focus, kinds.AMENDMENT, needs_yes=True)
 
 
 def test_the_real_history_has_the_recorded_departures_and_every_ally_at_almaty():
