@@ -252,14 +252,14 @@ def test_drugs_from_a_state_do_not_hide_the_end_of_a_clash_with_it():
 
 
 @pytest.mark.parametrize(("day", "war", "is_joined"), [(3, 1, True), (4, 1, False), (3, 2, False)])
-def test_an_offer_follows_the_capture_of_its_day_and_shares_a_line_with_its_rejection(day, war, is_joined):
+def test_an_offer_shares_a_line_with_its_rejection_in_the_same_war_on_the_same_day(day, war, is_joined):
     offer = row(kinds.E_CEASEFIRE_OFFERED, "RUS", "GEO", day=3, subject=1, detail=theatre.HAS_AIM)
     rejection = row(kinds.E_FIGHTS_ON, "GEO", "RUS", day=day, subject=war)
-    capture = row(kinds.E_PLACE_FELL, "GEO", "RUS", day=day, subject=war, value=-1)
+    capture = row(kinds.E_PLACE_FELL, "GEO", "RUS", day=3, subject=1, value=-1)
     offered = "Russia offers Georgia a ceasefire on the line, because it has what it came for"
     rejected, captured = "Georgia rejects a ceasefire with Russia", "Georgia loses a town"
-    expected = [captured, f"{offered}; {rejected}"] if is_joined else [offered, captured, rejected]
-    assert texts(*attack(history.WAR), offer, rejection, capture)[1:] == expected
+    expected = [captured, f"{offered}; {rejected}"] if is_joined else [captured, offered, rejected]
+    assert texts(*attack(history.WAR), capture, offer, rejection)[1:] == expected
 
 
 @pytest.mark.parametrize("kind", [kinds.E_CEASEFIRE, kinds.E_YIELDED])
