@@ -98,7 +98,7 @@ def _merged(items: list[Item]) -> list[Item]:
     found: list[Item] = []
     for item in items:
         place = next((at for at in reversed(range(len(found))) if _is_same_change(found[at], item)), None)
-        if item.kind in CAPTURES and found and found[-1].kind == item.kind:  # an advance is told in one sentence
+        if item.kind in CAPTURES and found and found[-1].kind == item.kind:  # an advance takes one sentence
             place = len(found) - 1
         if place is not None:
             found[place] = replace(found[place], rows=[*found[place].rows, *item.rows])

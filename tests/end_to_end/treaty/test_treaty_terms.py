@@ -139,7 +139,7 @@ def test_a_force_is_cut_only_for_a_holdout_whom_the_reports_name():
                 chronicler = ShortChronicler(start, start.names, "en", 0, date(2023, 6, 1).toordinal())
                 lines = (*chronicler.tell(events.view(np.recarray), rulings), *chronicler.rest())
                 assert any(f"because {name} would block the whole" in line.text for line in lines)
-    assert 0 < cuts < forces / 3
+    assert 0 < cuts < forces / 3  # about a quarter are cut, with a standard error of two points
 
 
 @pytest.mark.parametrize(

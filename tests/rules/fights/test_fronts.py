@@ -17,7 +17,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 
 pytestmark = pytest.mark.extended
-CASES, LONGEST = 120, 1460
+CASES, LONGEST = 120, 1460  # days; one of these wars, of China against Belarus, lasts over two years
 ADVANCE, MARCH = 30.0, 80.0
 
 
