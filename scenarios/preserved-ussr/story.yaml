@@ -8,7 +8,7 @@ endings:
     text: >-
       Men in the same uniform killed each other over which president paid them. Whatever flag flies now, that is what the Union is
       remembered for.
-    if: "fired(garrison-war)"
+    if: "flag(garrisons-fought)"
   russia-divided:
     title: "Russia Divided"
     narrative: "Russia's claim to sovereignty set a precedent for its own autonomous republics, and Tatarstan separated from it."

@@ -247,6 +247,7 @@ events:
         nizhny: {kind: town, name: "Nizhny Novgorod", at: [44.0, 56.3], worth: 0.2}
         yekaterinburg: {kind: capital, name: "Yekaterinburg", at: [60.6, 56.8], worth: 0.4}
     do:
+      - set: {flag: garrisons-fought, to: true}
       - war_effort: {state: RUS, engaged: 0.6}
       - shift: {variable: goodwill, by: -0.15}
       - shift: {stability: RUS, by: -0.15}

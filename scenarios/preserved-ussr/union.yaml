@@ -334,6 +334,7 @@ flags:
   one-bank: false
   russia-withheld: false
   merged: false
+  garrisons-fought: false
   marshals: false
   union-ended: false
   bitter-end: false

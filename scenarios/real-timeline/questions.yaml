@@ -12,6 +12,6 @@ questions:
     expression: "invaders(RUS, GEO) + invaders(GEO, RUS) > 0"
     recorded_by: georgia_war_2008
   karabakh: {title: "Azerbaijan takes all of Karabakh", expression: "holds(AZE, AZ-KARABAKH)", recorded_by: karabakh_2023}
-  january: {title: "The CSTO grants Kazakhstan troops", expression: "granted(kazakhstan_2022, CSTO) >= 'peacekeepers'"}
+  january: {title: "The CSTO grants Kazakhstan troops", expression: "troops_granted(KAZ, CSTO) > 0", recorded_by: kazakhstan_2022}
   armenia: {title: "Armenia stays an active ally", expression: "status(ARM, CSTO) == 'member'"}
   alliance: {title: "The CSTO lasts", expression: "in_force(CSTO) and count(members(CSTO), status(it, CSTO) == 'member') >= 3"}

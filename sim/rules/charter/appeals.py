@@ -338,3 +338,5 @@ def conclude(world, crisis, granted):
         )
         if granted >= kinds.MISSION:
             world.seats[record.organisation, record.target].helped += 1
+        if is_troops(granted):
+            world.seats[record.organisation, record.target].troops_granted += 1

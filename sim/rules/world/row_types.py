@@ -145,6 +145,7 @@ class SeatRow:
     helped: int
     asked_before: int
     helped_before: int
+    troops_granted: int
     boycott: float
     boycott_until: int
     moved_on: int

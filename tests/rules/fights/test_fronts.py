@@ -17,7 +17,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 
 pytestmark = pytest.mark.extended
-CASES, LONGEST = 120, 1460  # days; one of these wars, of China against Belarus, lasts over two years
+CASES, LONGEST = 120, 1460  # days; an ally that replaces its losses keeps the longest of these wars going for over two years
 ADVANCE, MARCH = 30.0, 80.0
 
 
@@ -116,6 +116,18 @@ def test_an_invader_gives_back_towns_only_for_a_reason():
             assert lost == pytest.approx(last.front["taken"] / last.front["wanted"]) and lost > 0.0, war
             has_given_in = world.theatre_sides["course"][row, words.HOLDER] == words.YIELDS
             assert (outcome == words.TERRITORY_LOST) == (has_given_in or last.places["has_fallen"][last.front["objective"]]), war
+
+
+def test_a_government_gives_in_only_with_the_enemy_at_its_capital():
+    beaten = [
+        (war, last)
+        for war, run, row, (*_, last) in histories()
+        if run.space.world.theatre_sides["course"][row, words.HOLDER] == words.YIELDS
+    ]
+    assert beaten
+    for war, last in beaten:
+        capital = last.places[last.front["objective"]]
+        assert capital["kind"] == words.CAPITAL and (1.0 - capital["gained"]) * (capital["km"] + TOWN_KM) < 2.0 * TOWN_KM, war
 
 
 def test_allies_that_are_still_landing_keep_the_war_open_and_retake_towns():

@@ -3,7 +3,7 @@
 import numpy as np
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.fights.axes import fallen_places, is_on_line
+from sim.rules.fights.axes import fallen_places, is_besieged, is_on_line
 from sim.rules.fights.commitment import weigh_commitment
 from sim.rules.fights.front.combat import fight_on_line, form_line, move_line
 from sim.rules.fights.front.movement import follow_line, move_troops
@@ -65,6 +65,8 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     contest, today = world.theatres[theatre], world.now[0].day
     key, is_turn = partial_key(seed, L_COURSE, derive_key(contest.occasion, contest.turn, 0)), today >= contest.next_turn
     contest.held_fire, fallen = 0 if is_turn else contest.held_fire, fallen_places(world, theatre)
+    objective = world.theatre_places[theatre, contest.objective]
+    was_besieged = is_besieged(objective)
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
     if contest.standoff in (words.HELD_OUT, words.SETTLED):  # the attacker has withdrawn after the council's answer
@@ -92,6 +94,6 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
         count_turn(world, theatre)
     if is_round(contest, today):
         contest.round_on = today + int(setting.parameters[0].war_round)
-    if fallen_places(world, theatre) != fallen:
+    if fallen_places(world, theatre) != fallen or (is_besieged(objective) and not was_besieged):
         contest.round_on = today + 1
     contest.next_step = today + 1

@@ -7,7 +7,7 @@ victory in place of a sure defeat. An armed group decides as a state does. Every
 import numpy as np
 
 from sim.rules.compiler import rarely_called, rule
-from sim.rules.fights.axes import fallen_places, has_lost_capital, worth_occupied
+from sim.rules.fights.axes import fallen_places, has_lost_capital, is_besieged, worth_occupied
 from sim.rules.fights.commands import enlist, send_reserves
 from sim.rules.fights.first_day import deliverable
 from sim.rules.fights.front.comparison import (
@@ -141,11 +141,12 @@ def is_refused(world: WorldRows, theatre: int, side: int) -> bool:
 
 @rule
 def may_give_in(world: WorldRows, theatre: int) -> bool:
-    """Return True for a defender that has lost a town to a state that marches on its capital, and that no ally will save."""
+    """Return True for a defender that has a state's army at the gates of its capital, and that no ally will save."""
     contest, invader = world.theatres[theatre], world.theatre_sides[theatre, words.CHALLENGER]
-    is_marching = invader.state >= 0 and invader.target >= 0 and contest.enough >= 1.0 and fallen_places(world, theatre) != 0
+    objective = world.theatre_places[theatre, contest.objective]
+    is_marching = invader.state >= 0 and invader.target >= 0 and contest.enough >= 1.0 and is_besieged(objective)
     is_alone = world.theatre_sides[theatre, words.HOLDER].allied == 0.0 and not awaits_allies(world, theatre)
-    return is_marching and is_alone and world.theatre_places[theatre, contest.objective].kind == words.CAPITAL
+    return is_marching and is_alone and objective.kind == words.CAPITAL
 
 
 @rule

@@ -158,6 +158,7 @@ SEATS = Table(
         integer("helped", "0..", "appeals that have brought more than statements since then"),
         integer("asked_before", "0..", "appeals made before the run or game began"),
         integer("helped_before", "0..", "appeals that had brought more than statements by then"),
+        integer("troops_granted", "0..", "appeals for which the council has voted troops, also before the run or game began"),
         real("boycott", "index", UNIT, "how far it boycotts sessions and exercises"),
         day("boycott_until", "last day of its boycott"),
         day("moved_on", "day of its last membership change"),

@@ -197,6 +197,7 @@ REGISTER = (
     Quantity("state_ended", STATES, (STATE,), field="ended", word="ended", gives=A_TRUTH),
     Quantity("asked", SEATS, SEAT),
     Quantity("helped", SEATS, SEAT),
+    Quantity("troops_granted", SEATS, SEAT),
     Quantity(
         "status", SEATS, SEAT, gives=A_STATUS,
         asked='the membership status, compared with its name: `status(UZB, CSTO) == "frozen"`',
