@@ -21,7 +21,8 @@ PUBLIC: dict[str, dict[str, str]] = {
     "sim.viz": {"sim.viz": "SolaraViz Slider SpaceRenderer AgentPortrayalStyle Text make_plot_component make_space_component"},
     "sim.game": {
         "sim.game.turns.table": "Table",
-        "sim.game.turns.questions": "Question Move IllegalMove KINDS",
+        "sim.game.turns.questions": "Question Move IllegalMove ExpiredQuestion",
+        "sim.game.turns.kinds.listing": "KINDS",
         "sim.game.core.failure": "SimulationError",
         "sim.game.turns.baselines": "RandomPlayer autopilot judgement planner",
         "sim.game.turns.search": "Search",
@@ -31,8 +32,8 @@ PUBLIC: dict[str, dict[str, str]] = {
         "sim.game.review.card_contradictions": "contradictions",
     },
     "sim.seats": {"sim.seats.session": "SeatSession View Played SeatError"},
-    "sim.seats.article4_v0": {"sim.seats.article4_v0": "env raw_env split SEAT_FEATURES QUESTION_FEATURES MOVE_FEATURES"},
-    "sim.seats.summits_v0": {"sim.seats.summits_v0": "env raw_env SEAT_FEATURES MOVE_FEATURES"},
+    "sim.seats.article4_v1": {"sim.seats.article4_v1": "env raw_env split SEAT_FEATURES QUESTION_FEATURES MOVE_FEATURES"},
+    "sim.seats.summits_v1": {"sim.seats.summits_v1": "env raw_env split SEAT_FEATURES QUESTION_FEATURES MOVE_FEATURES"},
     "sim.benchmark": {
         "sim.seats.benchmark.runner": "run_benchmark",
         "sim.seats.benchmark.observation": "Observation",

@@ -17,14 +17,14 @@ from gymnasium import Env
 from scipy.special import softmax
 from scipy.stats import sem, t
 
-from sim.seats import summits_v0
+from sim.seats import summits_v1
 
 Observation = dict[str, np.ndarray]
 Policy = Callable[[Observation], np.ndarray]
 """Gives the probability of each action."""
 FIRST_TEST_SEED = 2_000_001
 POSITION = ("troops", "office", "independence")
-IN_SEAT, IN_MOVE = ([names.index(name) for name in POSITION] for names in (summits_v0.SEAT_FEATURES, summits_v0.MOVE_FEATURES))
+IN_SEAT, IN_MOVE = ([names.index(name) for name in POSITION] for names in (summits_v1.SEAT_FEATURES, summits_v1.MOVE_FEATURES))
 ROUNDS, STEP = 8, 0.6
 RIDGE = 10.0
 """Shrinks the weights as much as this many games in which the features had no effect."""
@@ -43,7 +43,7 @@ def play(env: Env, policy: Policy, seed: int) -> Episode:
     """Play one game."""
     observation, _ = env.reset(seed=seed)
     rng = np.random.default_rng(seed)
-    opening, differences = observation["seat"], np.zeros(len(summits_v0.MOVE_FEATURES))
+    opening, differences = observation["seat"], np.zeros(len(summits_v1.MOVE_FEATURES))
     while True:
         chances, seat, moves = policy(observation), observation["seat"], observation["moves"]
         action = int(rng.choice(len(chances), p=chances))
@@ -69,7 +69,7 @@ def explore(weights: np.ndarray, seen: Observation) -> np.ndarray:
 
 def learn(env: Env, count: int) -> Policy:
     """Train on `count` games, and return the greedy policy. The opening position is among the inputs to absorb noise."""
-    weights, history = np.zeros(len(summits_v0.MOVE_FEATURES)), []
+    weights, history = np.zeros(len(summits_v1.MOVE_FEATURES)), []
     for seeds in np.array_split(np.arange(1, count + 1), min(ROUNDS, count)):
         games = [play(env, partial(explore, weights), int(seed)) for seed in seeds]
         history += games
@@ -81,7 +81,7 @@ def learn(env: Env, count: int) -> Policy:
 
 def compare(training_games: int = 800, test_games: int = 200) -> tuple[np.ndarray, np.ndarray]:
     """Return the scores of the learner and of passing, on the same unseen seeds."""
-    env, seeds = summits_v0.env(), range(FIRST_TEST_SEED, FIRST_TEST_SEED + test_games)
+    env, seeds = summits_v1.env(), range(FIRST_TEST_SEED, FIRST_TEST_SEED + test_games)
     policies = (learn(env, training_games), lambda seen: np.eye(len(seen["moves"]))[0])
     learner, passing = (np.array([play(env, policy, seed).score for seed in seeds]) for policy in policies)
     return learner, passing

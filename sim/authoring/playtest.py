@@ -14,7 +14,7 @@ from sim.game.core.setup import GameStart, Setup
 from sim.game.review.card_watch import CardWatch
 from sim.game.session import Game
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
-from sim.game.turns.questions import FIGHT, VOTE, Turn
+from sim.game.turns.questions import PLAN, VOTE, Turn
 from sim.game.turns.schedule import Schedule
 from sim.game.turns.table import Player, Table
 from sim.rules.vocab.calendar import DAYS_IN_YEAR
@@ -50,8 +50,8 @@ class ObservedSchedule(Schedule):
     """A schedule that calls a function before it looks for the next turn."""
 
     def __init__(self, schedule: Schedule, observe: Callable[[], None]) -> None:
-        """Ask what `schedule` asks, except votes and the turns of fights, which take most of a game's time."""
-        super().__init__(schedule.game, schedule.ask - {FIGHT, VOTE})
+        """Ask what `schedule` asks, except votes and plans, which take most of a game's time."""
+        super().__init__(schedule.game, schedule.ask - {PLAN, VOTE})
         self.observe = observe
 
     def next(self) -> Turn | None:

@@ -11,7 +11,8 @@ if TYPE_CHECKING:  # for editors and type checkers
     from sim.game.storage.autosaves import autosave
     from sim.game.storage.saves import ENDING, Replayed, SaveError, SaveInfo, info, listing, load, replay, save
     from sim.game.turns.baselines import RandomPlayer, autopilot, judgement, planner
-    from sim.game.turns.questions import KINDS, IllegalMove, Move, Question
+    from sim.game.turns.kinds.listing import KINDS
+    from sim.game.turns.questions import ExpiredQuestion, IllegalMove, Move, Question
     from sim.game.turns.search import Search
     from sim.game.turns.table import Table
 

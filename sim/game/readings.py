@@ -19,7 +19,6 @@ from sim.game.core.story_readings import Indicator, IndicatorReader, NamedEnding
 from sim.game.core.trust_ledger import TrustLedger, trust_ledger
 from sim.game.diplomacy import motion_view
 from sim.game.diplomacy.actions import AmendableClause, actions, clauses
-from sim.game.diplomacy.agenda import Matter, agenda
 from sim.game.diplomacy.available_orders import Action
 from sim.game.diplomacy.bargains import Bargaining
 from sim.game.diplomacy.contingents import Arrangement, Contingent, contingent_moves, contingents
@@ -209,11 +208,6 @@ class GameReadings(Bargaining, GameRecord):
             self._undated_places = self._undated_places or place_names(self.scenario)
             self._places_by_era[era] = dated_place_names(self._undated_places, entry, today)
         return self._places_by_era[era]
-
-    def agenda(self, state: str) -> list[Matter]:
-        """Return a state's matters for this month with their choices, most important first."""
-        state = self.names.state_id(state)
-        return agenda(self.space, self.setting, self.names, self.snapshot, state)
 
     def clauses(self, state: str, organisation: str | None = None) -> list[AmendableClause]:
         """Return the charter clauses that a state could amend. `organisation` defaults to the one in focus."""

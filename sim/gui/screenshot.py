@@ -9,7 +9,7 @@ from sim.game.battles.battle_summary import aftermath, ended_fights
 from sim.game.cards.generic_cards import generic_cards
 from sim.game.core.setup import Setup, start_of
 from sim.game.session import Game
-from sim.game.turns.questions import CARD, PASS, PLAN, WINDOW_KINDS, Turn
+from sim.game.turns.questions import CARD, PASS, PLAN, Turn
 from sim.game.turns.schedule import Schedule
 from sim.game.turns.war_decisions import WarDecisions
 from sim.game.view.calendar import Calendar
@@ -64,7 +64,6 @@ def show_tutorial(app: App, _wanted: ScreenshotRequest, step: str) -> None:
     if step and not (step.isdecimal() and int(step) >= 1):
         raise ValueError(f"the tutorial has no screen {step!r}; give a number from 1, as in tutorial:2")
     app.push(screen := play_screen(app, begin()))
-    screen.view.schedule.routine_until = 0
     for _ in range(int(step or 1) - 1):
         app.settle(2)
         if screen.round is None or app.top is not screen:
@@ -110,7 +109,7 @@ def show_watching(app: App, wanted: ScreenshotRequest, beat: str) -> None:
 def with_question(app: App, game: Game, early: Turn | None = None, card: str = "") -> None:
     """Show a game's next question, or an `early` one, at the page of a `card` if it has one."""
     screen = play_screen(app, game)
-    screen.view.schedule.early, screen.view.schedule.routine_until = early, game.day
+    screen.view.schedule.early = early
     app.push(screen)
     app.settle(2)
     if screen.view.handing is not None:
@@ -195,7 +194,7 @@ def show_game(app: App, wanted: ScreenshotRequest, about: str) -> None:
         if app.top is not None:
             return
     game = game_of(wanted)
-    if not wanted.name and Schedule(game, WINDOW_KINDS).next() is not None:
+    if not wanted.name and Schedule(game).next() is not None:
         day = game.day
         with_question(app, game)
         if game.day == day:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from sim.game.turns.schedule import turn_of
+from sim.game.turns.memory import turn_of
 from sim.gui.game_reader import GameQueries
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.narration.crises import has_stands

@@ -3,7 +3,7 @@
 from typing import TYPE_CHECKING, Any
 
 from sim.game.session import Game
-from sim.game.turns.questions import VOTE, WINDOW_KINDS, Turn
+from sim.game.turns.questions import VOTE, Turn
 from sim.game.turns.schedule import Schedule
 from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate
@@ -39,7 +39,7 @@ class View(SavingState):
         self.wish_centre: str | None = None
         self.asked: Turn | None = None
         """The turn, or the motion, for which the map is to give way to the council scene."""
-        self.schedule = Schedule(game, WINDOW_KINDS)
+        self.schedule = Schedule(game)
         """Decides who is asked what, and when."""
 
     # -- panels -------------------------------------------------------------------------------------------------------

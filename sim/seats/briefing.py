@@ -4,9 +4,9 @@ from datetime import date
 from typing import Any
 
 from sim.game.session import Game
-from sim.game.turns.calendar_descriptions import describe_outcomes, outcome_facts
-from sim.game.turns.descriptions import goal_facts, state_name
+from sim.game.turns.calendar_facts import outcome_facts
 from sim.game.turns.questions import Description
+from sim.game.turns.situation import describe_outcomes, goal_facts, state_name
 from sim.game.view.calendar import Calendar
 from sim.game.view.situation import Situation, describe_story, localise
 from sim.utils.language.messages import Message, translatable
@@ -27,9 +27,13 @@ RULES = translatable((
     "Where the charter bars troops only because a crisis counts as a border incident or a domestic affair, the council may "
     "first rule on what it is. An attacker that is ahead waits for the answer, and then withdraws, holds or presses on.",
 ))  # fmt: skip
+PLAN_RULE = Message(
+    "At each turning point of a fight you choose a plan, and may have to pay for help. If you pass, the General Staff leads the "
+    "rest of that fight."
+)
 ON_NUMBERS = translatable((
-    "A move lists its immediate effects. Those on the meters come last. Most others, such as ties or favours, are points out "
-    "of 100 that shape later votes and crises.",
+    "A move lists its immediate effects. Beside those on the meters, most are points out of 100 that shape later votes and "
+    "crises, such as ties or favours.",
     'After an offer, "accepts 80%" is the chance that it is accepted. If it is, "keeps it 70%" is the chance that the state '
     'votes as promised, and "passing +10" is the change in the motion\'s chance, in percentage points.',
 ))  # fmt: skip
@@ -52,12 +56,12 @@ APPEAL_RULES = translatable((
     "costs you one ally's goodwill, unless you go there.",
 ))  # fmt: skip
 ON_APPEAL_NUMBERS = Message(
-    '"Troops" is the chance that allies would come if your crisis came today, and "allied men" how many. A move shows them '
-    "before and after it, with your rival's move and without the losses of a fight."
+    '"Help for you" is the chance that allies would come if your crisis came today, and "allied men" how many. A move shows '
+    "them before and after it, with your rival's move and without the losses of a fight."
 )
 ON_CALENDAR_NUMBERS = Message(
-    '"Ruling" is the chance that the council would rule for you if the crisis came today, and "troops" the chance that allies '
-    "would then come. A move shows them before and after it, without your rival's reply."
+    '"Ruling" is the chance that the council would rule for you if the crisis came today, and "help for you" the chance that '
+    "allies would then come. A move shows them before and after it, without your rival's reply."
 )
 FALLS = translatable({
     "overthrow": "Your government was overthrown on {day}.",
@@ -96,7 +100,7 @@ def briefing(game: Game, seat: str, numbers: bool) -> str:
         rules, on_numbers = (RULES[0], CALENDAR_RULES[0], *APPEAL_RULES, CALENDAR_RULES[-1]), (ON_APPEAL_NUMBERS,)
     elif calendar.exists:
         rules, on_numbers = (RULES[0], *CALENDAR_RULES), (ON_CALENDAR_NUMBERS,)
-    lines += [translate(rule, language) for rule in (*rules, *(on_numbers if numbers else ()))]
+    lines += [translate(rule, language) for rule in (*rules, PLAN_RULE, *(on_numbers if numbers else ()))]
     return "\n".join(filter(None, lines))
 
 

@@ -1,4 +1,4 @@
-"""The game as a PettingZoo AEC environment. Import it through its versioned name, `sim.seats.article4_v0`."""
+"""The game as a PettingZoo AEC environment. Import it through its versioned name, `sim.seats.article4_v1`."""
 
 import operator
 from collections.abc import Collection, Iterable
@@ -12,14 +12,16 @@ from gymnasium import logger, spaces
 from pettingzoo import AECEnv
 
 from sim.game.core.setup import start_of
-from sim.game.turns.questions import KINDS, IllegalMove, Move
+from sim.game.turns.kinds.listing import KINDS
+from sim.game.turns.questions import IllegalMove, Move
+from sim.game.turns.schedule import check_kinds
 from sim.game.turns.table import Table
 from sim.scenario.errors import ScenarioError
 from sim.seats import features
-from sim.seats.pages import FEWEST_SLOTS, TURN_PAGE, slots_of
+from sim.seats.features import Observation
+from sim.seats.pages import TURN_PAGE, check_slots, describe_page, slots_of
 
 SLOTS = 128
-Observation = dict[str, np.ndarray]
 
 
 class Article4Env(AECEnv):
@@ -35,7 +37,7 @@ class Article4Env(AECEnv):
         table: The game, from the first `reset` on.
     """
 
-    metadata = {"name": "article4_v0", "render_modes": ["ansi", "human"], "is_parallelizable": False}  # noqa: RUF012
+    metadata = {"name": "article4_v1", "render_modes": ["ansi", "human"], "is_parallelizable": False}  # noqa: RUF012
 
     def __init__(
         self,
@@ -67,12 +69,10 @@ class Article4Env(AECEnv):
         self.possible_agents = [*dict.fromkeys([seats] if isinstance(seats, str) else seats)]
         if not self.possible_agents or not bookmark:
             raise ValueError('the environment needs at least one seat and a bookmark, such as "first-day"')
-        if slots < FEWEST_SLOTS:
-            raise ValueError(f"slots must be at least {FEWEST_SLOTS} (to pass, to move and to turn the page), not {slots}")
+        check_slots(slots)
         if render_mode not in (None, *self.metadata["render_modes"]):
             raise ValueError(f'render_mode must be None, "ansi" or "human", not {render_mode!r}')
-        if unknown := sorted(set(ask) - set(KINDS)):
-            raise ValueError(f"there is no kind of question {unknown[0]!r}; the kinds are {', '.join(KINDS)}")
+        check_kinds(ask)
         self.world, self.bookmark, self.ask, self.options = world, bookmark, tuple(ask), options
         with suppress(ScenarioError, ValueError):  # `reset` reports these, and finds the scenario in the cache
             overrides, crises = tuple(options.get("overrides", ())), options.get("crises", "scripted")
@@ -80,13 +80,7 @@ class Article4Env(AECEnv):
             self.possible_agents = [*dict.fromkeys(map(names.state_id, self.possible_agents))]
         self.has_initiatives, self.slots, self.render_mode = initiatives, slots, render_mode
         self.action_spaces = {seat: spaces.Discrete(slots) for seat in self.possible_agents}
-        self.observation_spaces = {
-            seat: spaces.Dict(
-                observation=spaces.Box(-1.0, 1.0, (features.size_for(slots),), np.float32),
-                action_mask=spaces.Box(0, 1, (slots,), np.int8),
-            )
-            for seat in self.possible_agents
-        }
+        self.observation_spaces = {seat: features.space_for(slots) for seat in self.possible_agents}
         self._seeds = np.random.default_rng()
 
     def observation_space(self, agent: str) -> spaces.Space:
@@ -131,9 +125,7 @@ class Article4Env(AECEnv):
         """Return a seat's features and its mask of legal slots. Only the seat that is asked sees a question and moves."""
         question = self.table.advance()
         moves = self._moves if question is not None and question.seat == agent else {}
-        mask = np.zeros(self.slots, np.int8)
-        mask[[0, *moves]] = 1
-        return {"observation": features.encode(self.table, agent, moves, self.slots), "action_mask": mask}
+        return features.observe(self.table, agent, moves, self.slots)
 
     def step(self, action: int | None) -> None:
         """Play the move in a slot for the selected seat. A seat whose game has ended takes None.
@@ -179,8 +171,7 @@ class Article4Env(AECEnv):
             return failure.text
         if question is None:
             return "The game is over. " + ", ".join(f"{seat}: {self.table.score(seat):.1f}" for seat in self.possible_agents)
-        moves = (f"{slot}. {move.id}: {move.text}" for slot, move in self._moves.items())
-        return "\n".join([question.describe_seat().text, question.matter.text, *moves])
+        return describe_page(question, self._moves)
 
     def close(self) -> None:
         """Do nothing, because the environment holds no resources."""
@@ -218,7 +209,7 @@ class Article4Env(AECEnv):
     def _move_in(self, action: int | None) -> Move:
         try:
             return self._moves[operator.index(action)]  # type: ignore[arg-type]
-        except (KeyError, TypeError):
+        except KeyError, TypeError:
             legal = tuple(f"{slot} ({move.id})" for slot, move in self._moves.items())
             raise IllegalMove(str(action), "no legal move is in that slot", legal) from None
 

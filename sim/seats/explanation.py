@@ -3,10 +3,12 @@
 from collections.abc import Iterable
 from typing import Any
 
+from sim.game.briefs.wording import UNPAID
 from sim.game.session import Game
-from sim.game.turns.council_descriptions import claim_facts, describe_legal_position
+from sim.game.turns.kinds.vote import claim_facts
 from sim.game.turns.questions import Description
 from sim.game.view.council import Council
+from sim.game.view.motions import MotionReading
 from sim.narration.positions.motives import label_of
 from sim.narration.ruling_view import RulingView
 from sim.rules.orders.citations import citation
@@ -57,7 +59,7 @@ def explain_pending(council: Council, serial: int, numbers: bool) -> tuple[list[
     lines = [
         Message("Motion {} in the {}, to be voted on {}: {}.", serial, motion.organisation, motion.deadline, motion.words),
         Message("Rule: {} [{}].", motion.rule.text, citation(motion.rule.article)),
-        *describe_legal_position(motion),
+        *_describe_legal_position(motion),
     ]
     facts: dict[str, Any] = {"serial": serial, "is_decided": False, "article": motion.rule.article, "votes": []}
     facts |= {key: value for key, value in claim_facts(motion).items() if numbers or key != "troops_chance"}
@@ -105,3 +107,15 @@ def explain_decided(game: Game, ruling: RulingView, numbers: bool) -> tuple[list
         votes.append({"state": vote.state, "choice": vote.choice, **motives})
     facts = {"serial": ruling.serial, "is_decided": True, "verdict": ruling.verdict, "article": ruling.article, "votes": votes}
     return lines, facts | {"claim": ruling.claim}
+
+
+def _describe_legal_position(motion: MotionReading) -> list[Message]:
+    """Return the lines on a ruling's merits and on what follows it, on unpaid aid, and on why there will be no vote."""
+    lines = [UNPAID] if motion.may_go_unpaid else []
+    if motion.claim is not None:
+        sequel = Message(
+            "A ruling sends no troops. If it is upheld, the council votes on troops next ({}); if not, on lesser help."
+        )
+        commitment = Message("A yes commits a member to the troops: it is harder to refuse them afterwards.")
+        lines = [Message("Merits: {}.", motion.claim.facts), sequel.fill(motion.instrument), commitment]
+    return lines + ([Message("As things stand, there will be no vote: {}.", motion.refusal.text)] if motion.refusal else [])

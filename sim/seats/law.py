@@ -1,7 +1,7 @@
 """An organisation's members and charter as a seat reads them."""
 
-from sim.game.turns.descriptions import state_name
 from sim.game.turns.questions import Description
+from sim.game.turns.situation import state_name
 from sim.game.view.law import Law
 from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds

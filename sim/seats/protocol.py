@@ -22,7 +22,7 @@ from sim.seats.save_folder import GameFiles
 from sim.seats.session import Names, SeatError, SeatSession, View
 from sim.utils.language.translation import ENGLISH, translate
 
-VERSION = 1
+VERSION = 2
 """The version of the protocol. Adding a request or a field does not change it."""
 AUTOSAVE_SECONDS = 10.0
 """The least time between two automatic saves, which bounds what a killed process can lose."""

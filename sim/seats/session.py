@@ -6,12 +6,12 @@ from pathlib import Path
 from typing import Any, Literal, NamedTuple
 
 from sim.game.core.failure import Failure
-from sim.game.turns import descriptions
+from sim.game.turns.bargain_wording import describe_visits
 from sim.game.turns.baselines import best_offers
-from sim.game.turns.council_descriptions import describe_visits
 from sim.game.turns.finance_moves import explain_refused_move
 from sim.game.turns.questions import FORECASTS, PASS, VOTE, Description, IllegalMove, Move, Question
 from sim.game.turns.saved_schedule import read_note
+from sim.game.turns.situation import situation
 from sim.game.turns.table import Table
 from sim.game.view.calendar import Calendar
 from sim.game.view.council import Council
@@ -162,12 +162,12 @@ class SeatSession:
             parts = [briefing.outcome(game, who)]
         elif question.seat != who:
             waiting = translate("It is the turn of {seat}.", self.language, seat=question.seat)
-            parts = [self._switched(descriptions.situation(game, who)), Description(waiting, {})]
+            parts = [self._switched(situation(game, who)), Description(waiting, {})]
         else:
             listed, others = (question.moves, question.initiatives) if initiatives else (short_list(self.table, question), ())
             moves = (*listed, *others)
-            situation = self._switched(descriptions.situation(game, who))
-            parts = [situation, self._switched(question.matter), self._listing(question, listed, others)]
+            matter = question.wording._replace(facts=question.matter)
+            parts = [self._switched(question.situation), self._switched(matter), self._listing(question, listed, others)]
             if self.numbers and question.stakes:
                 parts.insert(-1, Description(question.stakes, {}))
         for part in parts:
@@ -301,12 +301,12 @@ class SeatSession:
         for title, moves in ((translate("Moves:", language), listed), (translate("Initiatives:", language), initiatives)):
             lines += [title] if moves else []
             for move in moves:
-                text, facts, _ = self._switched(move.description)
+                text, facts, _ = self._switched(move.description._replace(facts=move.facts))
                 lines.append(f"- {move.id}: {text}")
                 hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
                 shown = {key: value for key, value in facts.items() if key not in hidden}
                 entries.append({"id": move.id, "category": move.category, "text": text, **shown})
-        if initiatives and question.kind != "vote":  # the text of a vote has this line
+        if initiatives or question.kind == VOTE:
             lines += [translate_message(line, language) for line in describe_visits(Council(self.game, question.seat))]
         unlisted = len(question.moves) - len(listed)
         if unlisted and Calendar(self.game, question.seat).exists:
@@ -370,9 +370,9 @@ def short_list(table: Table, question: Question) -> tuple[Move, ...]:
     if question.kind != VOTE:
         return question.moves
     if Calendar(table.game, question.seat).exists:
-        is_own = question.matter.facts["motion"]["proposer"] == question.seat
+        is_own = question.matter["motion"]["proposer"] == question.seat
         return (*question.answers, *(best_offers(table, "yes")[:OFFERS_LISTED] if is_own else ()))
-    leanings = question.matter.facts["motion"]["yes"]
+    leanings = question.matter["motion"]["yes"]
     computers = sorted((state for state in leanings if state not in table.seats), key=leanings.get)
     skipped = computers[MEMBERS_LISTED:]
     return tuple(

@@ -145,10 +145,10 @@ def observations() -> Records:
     """The numbers that are not zero in the environment's observations, in the same three games."""
     import numpy as np
 
-    from sim.seats import article4_v0
+    from sim.seats import article4_v1
 
     for world, states, bookmark in SEAT_GAMES:
-        environment, choose, lines = article4_v0.raw_env(world, states, bookmark), random.Random(1).choice, []
+        environment, choose, lines = article4_v1.raw_env(world, states, bookmark), random.Random(1).choice, []
         environment.reset(seed=1)
         for step, _ in enumerate(environment.agent_iter(SEAT_MOVES)):
             seen, reward, terminated, truncated, _ = environment.last()

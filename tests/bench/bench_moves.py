@@ -45,9 +45,9 @@ def play_table(world: str, seat: str, bookmark: str, seed: int) -> Iterator[str]
 
 def play_environment(world: str, seat: str, bookmark: str, seed: int) -> Iterator[str]:
     """Like `play_table`, for the environment. Turning a page is a step too."""
-    from sim.seats import article4_v0
+    from sim.seats import article4_v1
 
-    environment, choose = article4_v0.env(world=world, seats=seat, bookmark=bookmark), random.Random(seed).choice
+    environment, choose = article4_v1.env(world=world, seats=seat, bookmark=bookmark), random.Random(seed).choice
     environment.reset(seed=seed)
     yield ""
     for _ in environment.agent_iter():

@@ -2,10 +2,10 @@
 
 import pytest
 
-from sim.game import Table
+from sim.game import KINDS, Table
 from sim.game.core.standing_orders import HANDED_OVER
 from sim.game.turns.fight_descriptions import describe_positions
-from sim.game.turns.questions import KINDS, PASS, WINDOW_KINDS
+from sim.game.turns.questions import PASS
 from sim.game.view.fights import Fights
 from sim.game.view.relief import Relief
 from sim.narration.positions.reasons import DEEDS
@@ -81,8 +81,7 @@ def at_the_request(table):
 
 @pytest.mark.parametrize("index", range(3))
 def test_an_ally_sends_what_it_chose_by_the_day_that_was_stated(invasion, index):
-    table = invasion("KAZ", WINDOW_KINDS)
-    table.schedule.routine_until = 0
+    table = invasion("KAZ", KINDS)
     question, game = at_the_request(table).question, table.game
     assert [*question.briefs[0].captions] == ["send:all", "send:guard_only", "send:part"]
     relief = Relief(game, table.schedule.decision_of(question.turn))
@@ -156,7 +155,7 @@ def test_recalls_in_one_turn_leave_the_last_troops(invasion):
     assert accepted == [None, None] and "last troops" in last.text
 
 
-@pytest.mark.parametrize("ask", [KINDS, WINDOW_KINDS])
+@pytest.mark.parametrize("ask", [KINDS, KINDS])
 def test_a_what_if_ends_with_its_war(invasion, ask):
     table = invasion("RUS", ask)
     while table.question and theatre_of(table.game.space, table.game.space.world.main_fight["crisis"].item(0)) >= 0:

@@ -14,7 +14,7 @@ from gui.test_monkey import random_events
 from random_play import RandomPlayer, random_table
 
 from sim.game.storage import saves
-from sim.game.turns.questions import CARD, DECISION, FIGHT, VOTE
+from sim.game.turns.questions import CARD, DECISION, PLAN, VOTE
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.routes import game_screen
 from sim.scenario.reader.discovery import shipped
@@ -70,7 +70,7 @@ def test_random_input_breaks_no_screen_of_any_scenario(scenario, tmp_path, monke
                 thread.join()
         player.table.refresh()
         player.play(2)
-        player.play_until(chance.choice((FIGHT, FIGHT, VOTE, DECISION, CARD)), 25)
+        player.play_until(chance.choice((PLAN, PLAN, VOTE, DECISION, CARD)), 25)
     stage.app.close()
     player.verify()
     assert all(save.fault is None for save in saves.listing(tmp_path / "saves"))

@@ -47,7 +47,7 @@ def commands():
 def signature(function):
     try:
         given = inspect.signature(function).parameters.values()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return [[one.name, one.kind.name, None if one.default is one.empty else repr(one.default)] for one in given]
 
@@ -98,9 +98,9 @@ def vocabulary():
 
     from sim import model
     from sim.benchmark import SUITES
-    from sim.game.turns.questions import KINDS
+    from sim.game import KINDS
     from sim.scenario.bytecode.expression_functions import FUNCTIONS
-    from sim.seats import article4_v0, mcp_server, summits_v0
+    from sim.seats import article4_v1, mcp_server, summits_v1
 
     schema = json.loads(cli("show", "schema")[1])
     found = {name: list(getattr(model, name)) for name in ("EVENT_KINDS", "DECISION_KINDS", "CRISIS_KINDS", "MATTERS")}
@@ -111,9 +111,9 @@ def vocabulary():
     for tool in mcp_server.tools():
         found[f"arguments of the MCP tool {tool.name}"] = ["(the tool itself)", *tool.input_schema.get("properties", ())]
     for name in ("SEAT_FEATURES", "QUESTION_FEATURES", "MOVE_FEATURES"):  # a trained policy depends on their positions
-        found[f"article4_v0.{name}"] = {word: place for place, word in enumerate(getattr(article4_v0, name))}
+        found[f"article4_v1.{name}"] = {word: place for place, word in enumerate(getattr(article4_v1, name))}
     for name in ("SEAT_FEATURES", "MOVE_FEATURES"):
-        found[f"summits_v0.{name}"] = {word: place for place, word in enumerate(getattr(summits_v0, name))}
+        found[f"summits_v1.{name}"] = {word: place for place, word in enumerate(getattr(summits_v1, name))}
     for name, suite in SUITES.items():
         found[f"games of the suite {name}"] = {case.key: place for place, case in enumerate(suite.cases)}
     return found

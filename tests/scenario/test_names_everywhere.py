@@ -111,7 +111,7 @@ def test_a_game_takes_names_and_stores_ids():
 
 
 def test_an_environment_calls_its_agents_by_id():
-    env = pytest.importorskip("sim.seats.article4_v0").raw_env("tutorial", "Valden", "first-day")
+    env = pytest.importorskip("sim.seats.article4_v1").raw_env("tutorial", "Valden", "first-day")
     assert env.possible_agents == ["VAL"]
     env.reset(seed=1)
     assert env.observation_space("VAL").contains(env.observe("VAL"))

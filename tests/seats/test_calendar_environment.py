@@ -6,14 +6,14 @@ from gymnasium.error import ResetNeeded
 from gymnasium.utils.env_checker import check_env
 
 from sim.game import Table, autopilot
-from sim.seats import summits_v0
+from sim.seats import summits_v1
 
 pytestmark = pytest.mark.extended
 
 
 @pytest.fixture(scope="module")
 def env():
-    return summits_v0.env(render_mode="ansi").unwrapped
+    return summits_v1.env(render_mode="ansi").unwrapped
 
 
 def test_gymnasiums_checker_passes(env):
@@ -27,7 +27,7 @@ def test_the_mask_and_the_features_agree_with_the_text_seat(env):
     assert not observation["moves"][~env.action_masks()].any() and all(id in env.render() for id in legal[1:])
     for id in legal[2:]:
         facts = env.table.question.move(id).facts
-        row = dict(zip(summits_v0.MOVE_FEATURES, observation["moves"][env.actions.index(id)], strict=True))
+        row = dict(zip(summits_v1.MOVE_FEATURES, observation["moves"][env.actions.index(id)], strict=True))
         gain = facts["outlook"]["after"]["troops"] - facts["outlook"]["before"]["troops"]
         assert (row["troops"], 100 * row["owed_office"]) == pytest.approx((gain, facts["bill"]["office"]), abs=0.002)
 
@@ -52,4 +52,4 @@ def test_bad_input_gets_a_clear_message_and_changes_nothing(env):
         env.step(99)
     assert env.table.game.digest() == digest
     with pytest.raises(ValueError, match="VAL follows no calendar in tutorial"):
-        summits_v0.raw_env("tutorial", "VAL", "first-quarter")
+        summits_v1.raw_env("tutorial", "VAL", "first-quarter")

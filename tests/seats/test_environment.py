@@ -8,9 +8,10 @@ from random import Random
 import numpy as np
 import pytest
 
+from sim.game import KINDS
 from sim.game.storage import saves
 from sim.game.turns.council_descriptions import motion_numbers
-from sim.game.turns.questions import KINDS, IllegalMove
+from sim.game.turns.questions import IllegalMove
 from sim.game.view.council import Council
 from sim.rules.orders.edits import Refusal
 from sim.rules.vocab import history
@@ -20,7 +21,7 @@ pettingzoo = pytest.importorskip("pettingzoo", reason="no release of PettingZoo 
 
 from pettingzoo.test import api_test, render_test, seed_test  # noqa: E402
 
-from sim.seats import article4_v0  # noqa: E402
+from sim.seats import article4_v1  # noqa: E402
 
 pytestmark = pytest.mark.extended
 
@@ -29,7 +30,7 @@ APPEAL = "the-airport-is-gone:call"
 
 
 def started(seats="KAZ", ask=NO_FIGHTS, **options):
-    env = article4_v0.env(seats=seats, ask=ask, **options)
+    env = article4_v1.env(seats=seats, ask=ask, **options)
     env.reset(seed=1)
     return env
 
@@ -54,8 +55,8 @@ def at_vote(seats="KAZ", **options):
 
 
 def row_of(env, id: str) -> dict[str, float]:
-    rows = article4_v0.split(env.last()[0]["observation"])[2]
-    return dict(zip(article4_v0.MOVE_FEATURES, rows[slots(env)[id]].tolist(), strict=True))
+    rows = article4_v1.split(env.last()[0]["observation"])[2]
+    return dict(zip(article4_v1.MOVE_FEATURES, rows[slots(env)[id]].tolist(), strict=True))
 
 
 def finish(env, seed: int) -> dict[str, float]:
@@ -71,8 +72,8 @@ def finish(env, seed: int) -> dict[str, float]:
 @pytest.mark.filterwarnings("ignore::UserWarning")  # advice on the names of agents and on Dict spaces
 @pytest.mark.parametrize("seats", [("KAZ",), ("KAZ", "RUS")])
 def test_pettingzoos_own_tests_pass(seats):
-    api_test(article4_v0.env(seats=seats, ask=NO_FIGHTS, initiatives=False), num_cycles=100 // len(seats) ** 3)
-    seed_test(lambda: article4_v0.env(seats=seats, ask=NO_FIGHTS), num_cycles=5)
+    api_test(article4_v1.env(seats=seats, ask=NO_FIGHTS, initiatives=False), num_cycles=100 // len(seats) ** 3)
+    seed_test(lambda: article4_v1.env(seats=seats, ask=NO_FIGHTS), num_cycles=5)
 
 
 def test_every_move_and_initiative_is_on_some_page_and_the_pages_end():
@@ -124,9 +125,9 @@ def test_the_quick_numbers_are_those_of_the_screen():
 
 def test_features_describe_the_seat_the_question_and_each_move():
     env = started(ask=KINDS)
-    seat, question, _ = article4_v0.split(env.last()[0]["observation"])
+    seat, question, _ = article4_v1.split(env.last()[0]["observation"])
     assert seat[:3] * 100 == pytest.approx(env.table.game.meters("KAZ"), abs=0.01)
-    assert [name for name, value in zip(article4_v0.QUESTION_FEATURES, question, strict=True) if value] == ["kind_hand"]
+    assert [name for name, value in zip(article4_v1.QUESTION_FEATURES, question, strict=True) if value] == ["kind_hand"]
     row, facts = row_of(env, "the-order:speak"), env.table.question.move("the-order:speak").facts
     assert (30 * row["works_threat"], 24 * row["money"]) == pytest.approx((facts["works"]["threat"], 3.0)) and row["legal"]
     row = row_of(play(env, "pass"), "guard:1:2")
@@ -137,7 +138,7 @@ def test_features_describe_the_seat_the_question_and_each_move():
 
 def test_a_ballot_is_sealed_from_the_next_seats_observations():
     env, seen = at_vote(("KAZ", "RUS")), []
-    assert not article4_v0.split(env.observe("RUS")["observation"])[2].any() and env.infos["RUS"]["moves"] == {}
+    assert not article4_v1.split(env.observe("RUS")["observation"])[2].any() and env.infos["RUS"]["moves"] == {}
     for choice in ("yes", "no"):
         other = play(env.clone(), f"vote:{choice}")
         assert other.agent_selection == "RUS"
@@ -158,7 +159,7 @@ def test_rewards_add_up_to_the_score_also_for_a_seat_that_falls_early():
 
 def test_a_clone_and_a_save_continue_as_the_original(tmp_path):
     env = play(at_vote(), MORE)
-    clone, loaded = copy.deepcopy(env), article4_v0.env(ask=NO_FIGHTS)
+    clone, loaded = copy.deepcopy(env), article4_v1.env(ask=NO_FIGHTS)
     assert np.array_equal(clone.last()[0]["observation"], env.last()[0]["observation"]) and clone.infos == env.infos
     loaded.reset(options={"load": env.save(tmp_path / "one.article4")})
     digest = env.table.game.digest()
@@ -167,7 +168,7 @@ def test_a_clone_and_a_save_continue_as_the_original(tmp_path):
     finish(play(loaded, MORE), 2)
     assert saves.replay(loaded.save(tmp_path / "end.article4")).digest == clone.table.game.digest()
     with pytest.raises(ValueError, match="deals cards to KAZ, but the seats of this environment are RUS"):
-        article4_v0.env(seats="RUS").reset(options={"load": tmp_path / "one.article4"})
+        article4_v1.env(seats="RUS").reset(options={"load": tmp_path / "one.article4"})
 
 
 def test_a_pickled_environment_continues_as_the_original():
@@ -178,7 +179,7 @@ def test_a_pickled_environment_continues_as_the_original():
     for one in (env, twin):
         play(one, "vote:no", "pass", "pass")
     assert twin.table.game.digest() == env.table.game.digest() and twin.rewards == env.rewards
-    assert pickle.loads(pickle.dumps(article4_v0.env(seats="RUS"))).possible_agents == ["RUS"]
+    assert pickle.loads(pickle.dumps(article4_v1.env(seats="RUS"))).possible_agents == ["RUS"]
 
 
 @pytest.mark.parametrize("blind", [False, True])
@@ -199,15 +200,15 @@ def test_rendering_for_humans_prints_what_ansi_returns(capsys):
     assert capsys.readouterr().out == ""
     started(render_mode="human")
     assert capsys.readouterr().out.strip() == text
-    render_test(lambda render_mode: article4_v0.env(ask=NO_FIGHTS, initiatives=False, render_mode=render_mode))
+    render_test(lambda render_mode: article4_v1.env(ask=NO_FIGHTS, initiatives=False, render_mode=render_mode))
 
 
 def test_the_registry_makes_the_environment():
-    assert pettingzoo.make("aec", "article4-v0", seats="RUS").possible_agents == ["RUS"]
+    assert pettingzoo.make("aec", "article4-v1", seats="RUS").possible_agents == ["RUS"]
 
 
 def test_without_the_extra_the_import_says_how_to_install_it(monkeypatch):
     monkeypatch.setitem(sys.modules, "pettingzoo", None)
-    monkeypatch.delitem(sys.modules, "sim.seats.article4_v0")
+    monkeypatch.delitem(sys.modules, "sim.seats.article4_v1")
     with pytest.raises(ImportError, match=r'needs the package pettingzoo: pip install "\.\[agents\]"'):
-        __import__("sim.seats.article4_v0")
+        __import__("sim.seats.article4_v1")

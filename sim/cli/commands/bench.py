@@ -31,9 +31,7 @@ def command(
             help="random, autopilot, judgement, planner or search; or your function or class, FILE.py:NAME or MODULE:NAME."
         ),
     ],
-    suite: Annotated[
-        str, typer.Option(help="The games to play: quick-v1 (12), v1 (240), quick-v2 (12), v2 (300), quick-v3 (12) or v3 (300).")
-    ] = "quick-v1",
+    suite: Annotated[str, typer.Option(help="The games to play: quick-v4 (12) or v4 (300).")] = "quick-v4",
     games: Annotated[int | None, typer.Option(min=1, help="Play only this many of the suite's first games.")] = None,
     masked: Annotated[bool, typer.Option("--masked", help="Hide names and years from the agent.")] = False,
     against: Annotated[

@@ -63,14 +63,15 @@ def command(
         return FAULT
     with redirect_stdout(sys.stderr):  # standard output belongs to the protocol
         from sim.game.core.bookmarks import HOUR, LENGTHS
-        from sim.game.turns.questions import FIGHT, KINDS
+        from sim.game.turns.kinds.listing import KINDS
+        from sim.game.turns.questions import PLAN
         from sim.seats.masking import require_maskable
         from sim.seats.protocol import Options, SeatServer
         from sim.utils.language.translation import require_language
 
         options = Options(
             world, saves or default_folder(), tuple(seats or ()), bookmark, seed, length or HOUR,
-            tuple(kind for kind in KINDS if kind != FIGHT) if no_fights else None, not no_numbers, "masked" if masked else "real",
+            tuple(kind for kind in KINDS if kind != PLAN) if no_fights else None, not no_numbers, "masked" if masked else "real",
             language,
         )  # fmt: skip
         if options.is_save and (seats or bookmark or seed is not None or length):

@@ -23,11 +23,12 @@ class PlanOutlook:
         reached_in, falls_in: For each place, the days until the challenger stands before it, and until it holds it.
         relieved_in: The days until half of the allied troops stand at their posts.
         deepest: For each sector, the median of the challenger's furthest advance.
-        whole, ousted: The chances that the holder loses neither land nor power, and that its leader falls.
+        whole, ousted, settled: The chances that the holder loses neither land nor power, that its leader falls, and that the
+            fight ends in a settlement.
         ground: The share of the stake that the holder is expected to keep. A place that is lost and won back counts half.
         security: The mean factor on the holder's security, if it has gauges.
         stops: The chance that the fighting stops with the next turn, which holds the talks.
-        ceded, is_whole_at_peace: If it does, the places that probably stay lost, and whether all land probably returns.
+        ceded, whole_at_peace: If it does, the chance for each place that it stays lost, and the chance that all land returns.
         dead: The mean deaths still to come: of the seat's soldiers or, where `counts_all_dead`, of everybody.
     """
 
@@ -51,9 +52,10 @@ class PlanOutlook:
         is_soon = columns["days"] <= fight.theatre["next_turn"] - fight.day + 1
         is_soon = is_soon if fight.is_front else columns["turns"] <= fight.theatre["turn"] + 1
         is_stopped = is_soon & (columns["outcome"] != words.RUNNING)
+        self.settled = float((columns["outcome"] == words.SETTLED).mean())
         self.stops = float(is_stopped.mean())
-        self.ceded = [place for place in fight.towns if 2 * is_left_lost[is_stopped, place].sum() > is_stopped.sum()]
-        self.is_whole_at_peace = bool(2 * (is_whole & is_stopped).sum() > is_stopped.sum())
+        self.ceded = is_left_lost[is_stopped].sum(axis=0) / max(1, is_stopped.sum())
+        self.whole_at_peace = float((is_whole & is_stopped).sum() / max(1, is_stopped.sum()))
         lost = [np.maximum(0.0, seen[:, GUESTS_LOST + row - words.FIRST[2]] - so_far) for row, so_far in guests_lost.items()]
         self.counts_all_dead = not lost and fight.theatre["aim"] in (words.RAID, words.PROTEST)
         self.dead = float(

@@ -147,7 +147,7 @@ class WarPlans:
         return max(price.office, price.readiness) + risk, price.independence + price.trust, float(concedes)
 
     def _gives_all(self, peace: PlanOutlook) -> bool:
-        return self.battle.side == words.HOLDER and peace.is_whole_at_peace
+        return self.battle.side == words.HOLDER and peace.whole_at_peace > 0.5
 
     @property
     def price_of_refusal(self) -> float:

@@ -4,8 +4,10 @@ from collections.abc import Iterator
 
 from sim.game.briefs import wording
 from sim.game.briefs.decisions import ASKS
+from sim.game.briefs.prices import CURRENCIES
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Stand
 from sim.game.view.calendar import Answer, Calendar, Odds
+from sim.game.view.calendar_cards import CalendarCards, Option
 from sim.game.view.calendar_indicators import describe_changes
 from sim.game.view.calendar_motions import describe_motion
 from sim.narration.names import sentence_case
@@ -22,7 +24,32 @@ def help_reading(calendar: Calendar) -> Reading:
     """Return the chance of troops if the announced crisis came today."""
     language = calendar.game.names.language
     odds = wording.odds_words(wording.HELP, calendar.outlook().troops, language)
-    return Reading(translate("If your crisis came today", language), odds.text, odds.tone)
+    ruling, troops = (percent(round(one, 2)) for one in (calendar.outlook().ruling, calendar.outlook().troops))
+    figures = translate("Ruling {ruling}, troops {troops}.", language, ruling=ruling, troops=troops)
+    return Reading(translate("If your crisis came today", language), odds.text, odds.tone, figures=figures)
+
+
+def figures_of(calendar: Calendar, answer: Answer) -> tuple[tuple[str, str], ...]:
+    """Return the numbers that an answer changes, before and after it. For a motion, they assume that it passes."""
+    language, before, after = calendar.game.names.language, calendar.outlook(), answer.after
+    chances = {
+        translate("Chance of the ruling", language): (before.ruling, after.ruling),
+        translate("Chance of help for you", language): (before.troops, after.troops),
+    }
+    for state, odds in after.odds.items():
+        name = wording.states_words(calendar.game.names, calendar.game.names.state(state))
+        chances[translate("Yes from {state}", language, state=name)] = before.odds[state].yes, odds.yes
+    rows = {label: [percent(round(one, 2)) for one in pair] for label, pair in chances.items()}
+    for id in ("office", "independence"):
+        rows[translate(CURRENCIES[id], language)] = [f"{getattr(one, id):.0f}" for one in (calendar.outcomes(), answer.outcomes)]
+    return tuple((label, f"{old} → {new}") for label, (old, new) in rows.items() if old != new)
+
+
+def card_forecast(calendar: CalendarCards, card: str, answer: str) -> tuple[Option, Answer]:
+    """Return an answer to one of a calendar's own cards, with what it changes."""
+    return next(
+        pair for pair in zip(calendar.options(card), calendar.forecasts(card).result(), strict=True) if pair[0].answer == answer
+    )
 
 
 def help_effect(before: float, after: float, language: str) -> tuple[Effect, ...]:
@@ -55,13 +82,13 @@ def calendar_brief(calendar: Calendar) -> Brief:
     elif decision.kind == "phone":
         kicker, text = translate("The last night", language), calendar.say(calendar.entry.last_night)
     else:
-        text = translate("You have time for one visit. Press an ally to hear what it asks.", language)
+        text = translate("You have time for one visit. Choose an ally to hear what it asks.", language)
     courted, note = calendar.courted(), ""
     if courted and decision.kind != "call":
         state = wording.states_words(names, names.state(courted))
         note = translate("Your rival is courting {state}, and wins it unless you go there now.", language, state=state)
     stands = {state: _stand(calendar, state, odds) for state, odds in calendar.outlook().odds.items()}
-    captions = {answer.id: _caption(calendar, answer) for answer in calendar.answers()}
+    captions = {one.id: _caption(calendar, one)._replace(figures=figures_of(calendar, one)) for one in calendar.answers()}
     captions = dict(sorted(captions.items(), key=lambda item: item[1].icon in ("minus", "x")))
     return Brief(
         kicker, title, text, translate(ASKS[decision.kind], language), captions, note, stands, (help_reading(calendar),),
@@ -99,7 +126,7 @@ def _caption(calendar: Calendar, answer: Answer) -> Caption:
     idle = next((one.after for one in calendar.answers() if one.id in IDLE), calendar.outlook())
     gain = help_effect(idle.troops, answer.after.troops, language)
     if order.option == "abroad" and entry.abroad is not None:
-        return Caption(calendar.say(entry.abroad.title), "plane", (*gain, Effect(calendar.say(entry.abroad.text))))
+        return Caption(calendar.say(entry.abroad.title), "plane", (*gain, Effect(calendar.say(entry.abroad.text), is_story=True)))
     if order.kind == "phone" and order.whom:
         phone, is_friend = entry.allies[order.whom].phone, calendar.allies()[order.whom].relation == "friend"
         title = translate("Call in a favour", language) if is_friend or phone is None else calendar.say(phone.title)
@@ -112,28 +139,35 @@ def _caption(calendar: Calendar, answer: Answer) -> Caption:
         effects = (
             wording.odds_words(wording.PASSING, answer.passes, language),
             *gain,
-            Effect(sentence_case(describe_motion(calendar, motion))),
+            Effect(sentence_case(describe_motion(calendar, motion)), is_story=True),
         )
-        return Caption(
-            calendar.say(motion.title), "gavel", tuple(one for one in effects if one.text), bill_words(motion.bill, language)
-        )
+        rebuff = translate("If it fails: {effects}.", language, effects=bill_words(BillEntry(office=calendar.rebuff()), language))
+        note = f"{calendar.say(motion.text)} {rebuff if round(calendar.rebuff()) else ''}".strip()
+        price = bill_words(motion.bill, language)
+        return Caption(calendar.say(motion.title), "gavel", tuple(one for one in effects if one.text), price, note=note)
     ask = next(one for one in calendar.asks() if one.id == answer.subject)
+    has_phone = calendar.allies()[ask.entry.holder].price is not None
     if order.option == "break":
-        return Caption(translate("Break your word", language), "x", gain)
+        notes = [translate("It takes the rival's offer after all.", language)] if ask.has_outbid else []
+        notes += [translate("It takes no call in the last night, unless you keep a later pledge.", language)] if has_phone else []
+        return Caption(translate("Break your word", language), "x", gain, note=" ".join(notes))
     effects = (*gain, *_side_effects(calendar, ask.id))
     if order.option == "keep":
-        return Caption(translate("Keep your word", language), "check", effects, bill_words(ask.bill, language))
+        note = translate("It will owe you a favour in the last night.", language) if has_phone else ""
+        return Caption(translate("Keep your word", language), "check", effects, bill_words(ask.bill, language), note=note)
     bill = bill_words(ask.bill, language)
     price = bill and translate("If called: {bill}", language, bill=bill)
-    return Caption(calendar.say(ask.entry.title), "handshake", effects, price, ask.entry.holder)
+    return Caption(
+        calendar.say(ask.entry.title), "handshake", effects, price, ask.entry.holder, note=calendar.say(ask.entry.text)
+    )
 
 
 def _side_effects(calendar: Calendar, id: str) -> Iterator[Effect]:
     names, language, ask = calendar.game.names, calendar.game.names.language, next(one for one in calendar.asks() if one.id == id)
     if offended := ask.entry.offends:
         state = wording.states_words(names, names.state(offended))
-        yield Effect(translate("Keeping it offends {state}", language, state=state), "bad", offended)
+        yield Effect(translate("Keeping it offends {state}", language, state=state), "bad", offended, is_story=True)
     for other in ask.conflicts:
         state = wording.states_words(names, names.state(other))
-        yield Effect(translate("You owe the same to {state}", language, state=state), "danger", other)
-    yield from (Effect(change) for change in describe_changes(ask.changes, names))
+        yield Effect(translate("You owe the same to {state}", language, state=state), "danger", other, is_story=True)
+    yield from (Effect(change, is_story=True) for change in describe_changes(ask.changes, names))

@@ -1,12 +1,15 @@
 """The briefs of cards: each answer with its price, its odds in words and its main effects."""
 
 import re
+from collections.abc import Iterator
 
 from sim.game.briefs import wording
+from sim.game.briefs.calendars import card_forecast, figures_of
 from sim.game.briefs.decisions import MEANINGS
 from sim.game.briefs.goals import with_goals
 from sim.game.briefs.records import Brief, Caption, Effect, Reading, Tone
 from sim.game.briefs.votes import split_measures, stands_on
+from sim.game.cards.catalog import RATIFICATION
 from sim.game.cards.generic_cards import CHOICE
 from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.meters import unit
@@ -18,7 +21,7 @@ from sim.game.view.situation import format_money, format_points
 from sim.narration.names import sentence_case
 from sim.rules.vocab.cards import ASKED
 from sim.utils.language.messages import translatable
-from sim.utils.language.translation import translate
+from sim.utils.language.translation import translate, translate_message
 
 CHANGE = re.compile(r"(?<!\S)([+\N{MINUS SIGN}])(\d+)(?:[.,]\d+)*(?:\s%)?")
 """A signed figure in the description of an effect. One of two digits gets two arrows."""
@@ -56,13 +59,15 @@ def _brief(cards: Cards, card: DealtCard, is_alone: bool, is_last: bool) -> Brie
     if not card.name.startswith(ASKED):  # authors put the free answer first and the bold one last, which players would learn
         offers.sort(key=lambda offer: unit(cards.game.setup.seed, "order", card.name, offer.name))
     captions = {f"{card.name}:{offer.name}": _caption(cards, card, offer) for offer in offers}
+    if_left = () if card.name.startswith(ASKED) else _if_left(cards, card)
     if (is_alone or len(offers) < 2) and not card.name.startswith(ASKED):
         title = translate("Leave it to your ministers" if is_last else "Leave the rest to ministers", language)
-        leaving = Caption(title, "minus", _if_left(cards, card))
+        leaving = Caption(title, "minus", if_left)
         captions["pass"] = with_goals(leaving, cards.goal_bearings(card.name, None), cards.game.names)
     return Brief(
         speaker_words(cards, card), card.say(card.entry.title), card.say(card.entry.text), translate("What do you do?", language),
         captions, speaker=card.entry.speaker.of or card.whom, card=card.name, quote=card.say(card.entry.speaker.line),
+        if_left=if_left,
     )  # fmt: skip
 
 
@@ -83,20 +88,36 @@ def _with_source_of_threat(cards: Cards, card: DealtCard, answer: str | None, ch
 
 
 def _effects(*texts: str) -> tuple[Effect, ...]:
-    """Return some effects with arrows in the place of their figures, which the move's own text has."""
+    """Return some effects with arrows in the place of their figures."""
 
     def arrows(change: re.Match[str]) -> str:
         if change.string[change.end() :].lstrip()[:1].isalpha():  # a unit follows, which needs its figure
             return change[0]
         return ("↑" if change[1] == "+" else "↓") * (1 + (len(change[2]) > 1))
 
-    return tuple(Effect(sentence_case(CHANGE.sub(arrows, text))) for text in texts if text)
+    return tuple(Effect(sentence_case(CHANGE.sub(arrows, text)), exact=sentence_case(text)) for text in texts if text)
 
 
 def _tone_of(threat: float, home: float, trust: float) -> Tone:
     """Return whether some changes of the meters are all good, all bad, or mixed."""
     signs = {gain > 0.0 for gain in (-threat, home, trust) if abs(gain) >= 0.5}
     return "gold" if len(signs) != 1 else "good" if True in signs else "bad"
+
+
+def _fine_print(cards: Cards, card: DealtCard, offer: Offer) -> Iterator[str]:
+    """Yield the sentences on when an answer's result comes, and on what follows if it fails."""
+    calendar, names, outlook = CalendarCards(cards.game, cards.seat), cards.game.names, cards.outlook(card.name, offer.name)
+    language, is_appeal = names.language, offer.entry.order is not None and offer.entry.order.asks_council
+    if offer.entry.days and not is_appeal:
+        yield translate("The result comes on {day}.", language, day=offer.day)
+    failure = (*offer.effects_on_failure, describe_outcomes(offer, language)[1])
+    if calendar.is_own(card.name):
+        fails = next(one.fails for one in calendar.options(card.name) if one.answer == offer.name)
+        failure = (describe_shifts(fails, names) if fails else "",)
+    if outlook.chance < 1.0 and any(failure):
+        yield translate("If it fails: {effects}.", language, effects="; ".join(filter(None, failure)))
+    if outlook.note:
+        yield translate_message(outlook.note, language)
 
 
 def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
@@ -115,9 +136,10 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         if entry.order is not None and entry.order.kind == "budget":  # the order's own label does not say what it buys
             effects = (Effect(translate("Your army becomes readier", language), "good"), *effects)
     aside = entry.later or (entry.works.says if card.name.startswith(CHOICE) else None)
-    effects = (*_effects(card.say(aside)), *effects) if aside else effects
+    effects = (*(one._replace(is_story=True) for one in _effects(card.say(aside))), *effects) if aside else effects
     effects = tuple(effect for effect in effects if effect.text != card.say(entry.title))
-    meaning = MEANINGS.get(f"{entry.order.kind} {entry.order.option}", "") if entry.order is not None else ""
+    topic = "ratify" if card.name == RATIFICATION else entry.order and entry.order.kind
+    meaning = MEANINGS.get(f"{topic} {entry.order.option}", "") if entry.order is not None else ""
     effects = effects or _effects(translate(meaning, language) if meaning else card.say(entry.works.says))
     if outlook.instead:
         effects = (Effect(translate("The charter rules it out", language), "danger"),)
@@ -132,6 +154,9 @@ def _caption(cards: Cards, card: DealtCard, offer: Offer) -> Caption:
         money = format_money(abs(offer.treasury), offer.cash_unit, language)
         prices.append(translate("Money \N{MINUS SIGN}{n}" if offer.treasury > 0 else "Money +{n}", language, n=money))
     caption = Caption(card.say(entry.title), "megaphone" if is_appeal else "arrow-right", effects, ", ".join(prices))
+    caption = caption._replace(note=" ".join(_fine_print(cards, card, offer)))
+    if calendar.is_own(card.name):
+        caption = caption._replace(figures=figures_of(calendar, card_forecast(calendar, card.name, offer.name)[1]))
     if not outlook.instead and outlook.prospect is not None and (motion := outlook.prospect.motion) is not None:
         unpaid = [Effect(translate("Members may agree, but not pay", language), "bad")] if motion.may_go_unpaid else []
         leanings = Reading(translate("How members lean", language), "", stands=stands_on(Council(cards.game, cards.seat), motion))

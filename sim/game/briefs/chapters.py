@@ -59,7 +59,9 @@ def help_reading(seen: Appeals, after: Position | None = None) -> Reading:
     heading = seen.say(seen.entry.crisis.supposed) or translate("If your crisis came today", language)
     stands = {state: _own_stand(seen, state, odds) for state, odds in position.odds.items()}
     heading = translate("After this answer", language) if after else heading
-    return Reading(heading, words.text, words.tone, stands=stands, level=position.help)
+    chance, men = percent(round(position.help, 2)), _men(seen, round(position.allied_troops, -2))
+    figures = translate("Troops {troops}, about {men} men.", language, troops=chance, men=men)
+    return Reading(heading, words.text, words.tone, stands=stands, level=position.help, figures=figures)
 
 
 def brigade_reading(seen: Appeals) -> Reading:

@@ -111,7 +111,7 @@ def _caption(game: Game, decision: OpenDecision, option: str) -> Caption:
             translate(TITLES.get(key, option.replace("_", " ")), language),
             translate(MEANINGS.get(key, ""), language),
         )
-    return Caption(sentence_case(title), ICONS.get(option, "arrow-right"), (Effect(meaning),) if meaning else ())
+    return Caption(sentence_case(title), ICONS.get(option, "arrow-right"), (Effect(meaning, is_story=True),) if meaning else ())
 
 
 def _choice(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
@@ -122,7 +122,7 @@ def _choice(game: Game, decision: OpenDecision, brief: Brief) -> Brief:
     for option in decision.options:
         answer = choice.answers[option_index(option)]
         follows = (translate_message(one, language) for one in finances.follow_ups(decision, option_index(option)))
-        effects = tuple(Effect(text) for text in (answer.text, *follows, *answer.effects) if text)
+        effects = tuple(Effect(text, is_story=text == answer.text) for text in (answer.text, *follows, *answer.effects) if text)
         captions[f"choose:{option}"] = Caption(answer.title, "arrow-right", effects)
     return brief._replace(title=choice.title, text=choice.text, captions=captions)
 

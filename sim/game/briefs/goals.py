@@ -21,7 +21,7 @@ def with_goals(caption: Caption, bearings: Bearings, names: Names, after: int = 
     effect = goal_effect(is_served, names.language)
     effects = [one for one in caption.effects if one != effect]
     effects.insert(after if is_served else 0, effect)
-    return caption._replace(effects=tuple(effects), note=describe_bearings(bearings, names))
+    return caption._replace(effects=tuple(effects), note=f"{describe_bearings(bearings, names)} {caption.note}".strip())
 
 
 def describe_bearings(bearings: Bearings, names: Names) -> str:

@@ -8,11 +8,18 @@ Tone = Literal["good", "bad", "danger", "gold", "blue", "second"]
 
 
 class Effect(NamedTuple):
-    """One consequence of an answer, and the state that it concerns, if any."""
+    """One consequence of an answer, and the state that it concerns, if any.
+
+    Attributes:
+        exact: The text with its figures, if words or arrows stand for them.
+        is_story: Whether it is an author's text or a term of the answer, and not a forecast.
+    """
 
     text: str
     tone: Tone = "second"
     state: str = ""
+    exact: str = ""
+    is_story: bool = False
 
 
 class Stand(NamedTuple):
@@ -26,7 +33,10 @@ class Stand(NamedTuple):
 
 
 class Reading(NamedTuple):
-    """A line on how things stand, such as the chance of help, with a `level` from 0 to 1 and the `stands` behind it."""
+    """A line on how things stand, such as the chance of help, with a `level` from 0 to 1 and the `stands` behind it.
+
+    One that is a forecast has its `figures`.
+    """
 
     heading: str
     result: str
@@ -34,6 +44,7 @@ class Reading(NamedTuple):
     detail: str = ""
     stands: Mapping[str, Stand] = {}
     level: float | None = None
+    figures: str = ""
 
 
 class Way(NamedTuple):
@@ -54,8 +65,7 @@ class Caption(NamedTuple):
         whom: The member under which it is offered, if it does not stand among the others.
         reading: What the brief's first reading would become.
         way: The journey that it takes.
-        figures: The numbers behind its effects, as (label, value), and a `note` that explains them. Without figures, the
-            move's own text follows the note.
+        figures: The numbers behind its effects, as (label, value), and a `note` that explains them.
     """
 
     title: str
@@ -87,6 +97,7 @@ class Brief(NamedTuple):
         picture: The name of its illustration, if not that of its crisis, card or council.
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
         quote: What the speaker of its card says, which is shown if there is room.
+        if_left: What happens to its card if the player passes.
     """
 
     kicker: str
@@ -106,3 +117,4 @@ class Brief(NamedTuple):
     picture: str = ""
     about: str = ""
     quote: str = ""
+    if_left: tuple[Effect, ...] = ()

@@ -58,7 +58,7 @@ def relief_brief(relief: Relief, offers: Iterable[Offer]) -> Brief:
         note = translate("If you send any troops, you are at war with the invader.", language)
     if relief.may_be_covered:
         note = translate("The leading power may make up what you withhold, with troops of its own.", language)
-    whole = Reading(translate("If you send all", language), translate("{n:,.0f} troops", language, n=_carried(own)), "gold")
+    whole = Reading(translate("If you send all", language), translate("{n:,.0f} troops", language, n=carried(own)), "gold")
     brief = brief._replace(readings=(whole,))
     return brief._replace(ask=translate("What do you send?", language), captions=captions, ways=(way,), note=brief.note or note)
 
@@ -81,7 +81,7 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
     elif not relief.game.space.world.theatres["against"][relief.slot]:
         notes.append(translate(NOTES[offer.id], language))
     figures = (
-        (translate("Troops", language), format_number(_carried(sent), language, 0)),
+        (translate("Troops", language), format_number(carried(sent), language, 0)),
         (translate("Cost", language), cost), (translate("Upkeep a week", language), upkeep),
     )  # fmt: skip
     effects = _arrival(sent, relief.game.today, language), Effect(price, "bad"), ground
@@ -101,7 +101,8 @@ def _caption(relief: Relief, offer: Offer, request: Brief) -> Caption:
     return Caption(offer_title(relief, offer), ICONS.get(offer.id, "send"), effects, bill, figures=figures, note=" ".join(notes))
 
 
-def _carried(sent: Contingent) -> float:
+def carried(sent: Contingent) -> float:
+    """Return the troops of a contingent for which there is transport."""
     return min(sent.troops, sent.carried or sent.troops)
 
 

@@ -200,10 +200,15 @@ def stand_at(yes: float, abstain: float, no: float, language: str) -> Stand:
     return Stand(translate("Wavering", language), "circle-help", "gold")
 
 
-def _chance_with(council: Council, serial: int, choice: str) -> float:
+def chance_with(council: Council, serial: int, choice: str) -> float:
+    """Return the chance that a motion passes if the seat casts a ballot."""
     game = council.game
-    fork = MotionFork(council.sealed_world(), game.setting, serial, council.aims(serial).result())
-    return fork.chance({game.names.state(council.seat): kinds.CHOICES.index(choice)})
+
+    def compute() -> float:
+        fork = MotionFork(council.sealed_world(), game.setting, serial, council.aims(serial).result())
+        return fork.chance({game.names.state(council.seat): kinds.CHOICES.index(choice)})
+
+    return game.cached((chance_with, council.seat, serial, choice), compute)
 
 
 def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> Iterator[tuple[str, Caption]]:
@@ -235,7 +240,7 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         is_veto = choice == "no" and has_veto
         odds = Effect(translate("It fails", language), "danger")
         if not is_veto:
-            odds = wording.odds_words(wording.PASSING, _chance_with(council, motion.serial, choice), language)
+            odds = wording.odds_words(wording.PASSING, chance_with(council, motion.serial, choice), language)
         effects = [odds if target == seat else odds._replace(tone="second")]
         for promise in council.promises(motion.serial, seat):
             if promise.choice != choice:

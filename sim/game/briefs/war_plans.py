@@ -23,6 +23,7 @@ from sim.game.briefs.war_texts import (
     RETURNS,
     STANDS,
     STOPS,
+    TERMS,
     TITLES,
     WHOLE,
 )
@@ -238,7 +239,7 @@ class PlanWords:
             if outlook.falls[objective] >= NOTICED:
                 yield self._fill(translatable("If {place} is lost, so is the government."), objective)
 
-    def _keeps(self, outlook: PlanOutlook, place: int) -> float:
+    def keeps(self, outlook: PlanOutlook, place: int) -> float:
         """Return the chance that the holder never loses a place or, if it is lost, has it back at the end."""
         return 1.0 - float((outlook.stays_lost if place in self.fight.lost else outlook.falls)[place])
 
@@ -250,7 +251,7 @@ class PlanWords:
     def _places_to_name(self, outlooks: Sequence[PlanOutlook], is_for_power: bool) -> list[int]:
         """Return the one or two places at which most is at stake between some answers, the graver first."""
         fight = self.fight
-        keeps = np.array([[self._keeps(one, place) for place in range(words.PLACES)] for one in outlooks])
+        keeps = np.array([[self.keeps(one, place) for place in range(words.PLACES)] for one in outlooks])
         is_open = np.where(fight.places["status"] == words.LOST, keeps.max(axis=0) > NEARER, keeps.min(axis=0) < 1.0 - NEARER)
         is_open[self.war.line] = True
         stakes = fight.places["worth"] * (np.ptp(keeps, axis=0).round(1) + NEARER * is_open)
@@ -267,14 +268,14 @@ class PlanWords:
         if self.fight.is_front and place not in self.fight.lost and outlook.ousted > 0.5 > outlook.falls[place]:
             text = self._fill(translatable("The war ends before {place} falls"), place)  # it is not saved: the government is lost
             return Effect(text, "good" if self.field.is_challenger else "bad")
-        odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self._keeps(outlook, place), place)
+        odds = self._odds(RETURNS if place in self.fight.lost else HOLDS, self.keeps(outlook, place), place)
         if not self.fight.is_front or place in self.fight.lost or (days := outlook.falls_in[place] + 1) > FAR_OFF:
             return odds
         name = sentence_case(self.field.location_name(place))
         text = translate_plural(
             "{place} falls in about {n} day", "{place} falls in about {n} days", days, self.language, place=name
         )
-        return Effect(text, odds.tone) if self._keeps(outlook, place) < wording.BANDS[0] else odds
+        return Effect(text, odds.tone) if self.keeps(outlook, place) < wording.BANDS[0] else odds
 
     def _effects(self, plan: Plan, outlook: PlanOutlook, places: Sequence[int], is_for_power: bool) -> Iterator[Effect]:
         is_peace = plan.kind in ("offer", "accept")
@@ -310,29 +311,43 @@ class PlanWords:
             yield Effect(translate("About {n:,.0f} more of your soldiers die", self.language, n=rounded(outlook.dead)))
 
     def _terms(self, outlook: PlanOutlook) -> Effect:
-        """Return the land that a peace would leave in the challenger's hands."""
-        is_challenger, places = self.field.is_challenger, map(self.field.location_name, outlook.ceded)
-        if outlook.is_whole_at_peace:
-            text = translate("If so, you leave their land" if is_challenger else "If so, all land returns", self.language)
-            return Effect(text, "bad" if is_challenger else "good")
-        land = list_names([in_sentence(one, self.language) for one in places], self.language)
-        if land:
-            text = translate("You keep {land}" if is_challenger else "They keep {land}", self.language, land=land)
+        """Return the land that a peace would leave in the challenger's hands. Places may still fall before it comes."""
+        unlikely, sure = wording.BANDS[0], wording.BANDS[-1]
+        kept, open_ = (
+            [place for place in self.fight.towns if low <= outlook.ceded[place] < high]
+            for low, high in ((sure, 2.0), (unlikely, sure))
+        )
+        if kept or open_:
+            terms = "keep and perhaps" if kept and open_ else "keep" if kept else "may keep"
+        elif outlook.whole_at_peace < sure:
+            terms = "keep ground" if outlook.whole_at_peace < unlikely else "may keep ground"
         else:
-            text = translate("You keep the ground taken" if is_challenger else "They keep the ground taken", self.language)
-        return Effect(text, "good" if is_challenger else "danger")
+            terms, kept = "give up" if self.fight.lost else "leave", sorted(self.fight.lost)
+        land, more = (
+            list_names([in_sentence(self.field.location_name(one), self.language) for one in places], self.language)
+            for places in (kept, open_)
+        )
+        text = translate(TERMS[terms][self.field.is_challenger], self.language, land=land, more=more)
+        is_returned = terms in ("give up", "leave")
+        return Effect(
+            text, ("bad" if is_returned else "good") if self.field.is_challenger else "good" if is_returned else "danger"
+        )
 
-    def _price(self, plan: Plan) -> str:
-        """Return a plan's price. With gauges, what it does to the army shows in its forecast instead."""
-        war, battle = self.war, self.war.battle
+    def points(self, plan: Plan) -> dict[str, float]:
+        """Return what a plan costs, by currency."""
+        war, battle, world = self.war, self.war.battle, self.war.battle.space.world
         counted = tuple(one for one in plan.orders if one.kind == "command" and words.COMMANDS.index(one.option) < words.LEAD)
         points = war.price(plan)._asdict() | {"influence": battle.price(counted)}
-        world = battle.space.world
-        is_gauged = bool(call(has_gauges, world, battle.place))
         if plan.kind == "stay" and world.main_fight["has_gauges"].any() and battle.serial in world.main_fight["crisis"]:
             dead = float(world.setbacks["fight_soldiers_lost"][battle.place])
             today, later = (call(cost_of_dead, world, battle.setting, dead + more) for more in (0.0, war.outlook(plan).dead))
             points["office"] += later - today
+        return points
+
+    def _price(self, plan: Plan) -> str:
+        """Return a plan's price. With gauges, what it does to the army shows in its forecast instead."""
+        war, battle, points = self.war, self.war.battle, self.points(plan)
+        is_gauged = bool(call(has_gauges, battle.space.world, battle.place))
         prices = [
             price_words({id: n for id, n in points.items() if not (is_gauged and id in ("morale", "readiness"))}, self.language)
         ]
@@ -366,7 +381,7 @@ class PlanWords:
             yield translate("Renewal, if voted on today", self.language), percent(round(coalition.chance, 2))
         for place in self.fight.towns:
             template = translatable("{place} is freed") if place in self.fight.lost else translatable("{place} holds")
-            yield self._fill(template, place), percent(round(self._keeps(outlook, place), 2))
+            yield self._fill(template, place), percent(round(self.keeps(outlook, place), 2))
         yield translate("The government survives", self.language), percent(round(1.0 - outlook.ousted, 2))
         war, world = self.war, self.war.game.space.world
         if war.last_day < NEVER:

@@ -70,3 +70,13 @@ STOPS = translatable((
 RENEWING = translatable((
     "Renewal is very unlikely", "Renewal is unlikely", "Renewal is a toss-up", "Renewal is likely", "Renewal is almost sure",
 ))  # fmt: skip
+TERMS = {
+    "keep": translatable(("They keep {land}", "You keep {land}")),
+    "keep and perhaps": translatable(("They keep {land}, and perhaps {more}", "You keep {land}, and perhaps {more}")),
+    "may keep": translatable(("They may keep {more}", "You may keep {more}")),
+    "keep ground": translatable(("They keep the ground taken", "You keep the ground taken")),
+    "may keep ground": translatable(("They may keep the ground taken", "You may keep the ground taken")),
+    "give up": translatable(("If so, they give up {land}", "If so, you give up {land}")),
+    "leave": translatable(("If so, all land returns", "If so, you leave their land")),
+}
+"""What a peace does to the land, as the defender and as the invader reads it."""

@@ -1,45 +1,23 @@
-"""The brief of the appeal in an announced crisis, and whether a program is asked about reserves or terms."""
+"""The brief of the appeal in an announced crisis."""
 
 from collections.abc import Iterator
 
 from sim.game.briefs import wording
 from sim.game.briefs.records import Brief, Caption, Effect, Reading
 from sim.game.view.fights import Fights
-from sim.game.view.wars import HEADINGS, WarForecast, Wars
+from sim.game.view.wars import WarForecast, Wars
 from sim.narration.names import sentence_case
 from sim.rules.orders.troop_orders import theatre_of
 from sim.rules.vocab import kinds
 from sim.rules.vocab.number_format import percent
 from sim.utils.language.translation import translate, translate_message
 
-NOTICED_POINTS = 1.0
-NOTICED, NOTICED_DEATHS, FEW_DEATHS = 0.03, 0.15, 10.0
-"""The least differences that count: in ground or in a chance, and in deaths, as a share and as a number."""
-
-
-def has_choice(wars: Wars, topic: str, crisis: int) -> bool:
-    """Return whether an answer on reserves or terms gains anything over the first, which changes nothing.
-
-    Where reserves have a price in the score, the answers do not differ if it just offsets their gain.
-    """
-    usual, *others = wars.rehearse(topic, crisis).result().values()
-    if topic == "reserves" and usual.outcomes is not None:
-        best = max(other.outcomes.score for other in others if other.outcomes is not None)
-        if abs(best - usual.outcomes.score) < NOTICED_POINTS:
-            return False
-    return any(_gains(usual, other) for other in others)
-
-
-def _gains(usual: WarForecast, other: WarForecast) -> bool:
-    spares_lives = usual.dead - other.dead >= max(FEW_DEATHS, NOTICED_DEATHS * usual.dead)
-    return spares_lives or max(other.ground - usual.ground, other.settled - usual.settled) >= NOTICED
-
 
 def announced_appeal_brief(wars: Wars, crisis: int) -> Brief:
     """Return the brief of the appeal in a calendar's announced crisis, with the two sides of its fight if it has one."""
     game, language = wars.game, wars.game.names.language
-    forecasts, captions = wars.rehearse("appeal", crisis).result(), {}
-    for answer in wars.options("appeal", crisis):
+    forecasts, captions = wars.rehearse(crisis).result(), {}
+    for answer in wars.requests(crisis):
         effects, granted = [Effect(translate_message(answer.text, language))], forecasts[answer.id].granted
         if granted is not None:
             effects = [wording.odds_words(wording.PASSING, granted, language)]
@@ -54,7 +32,7 @@ def announced_appeal_brief(wars: Wars, crisis: int) -> Brief:
             tuple(effects),
             figures=(*_figures(forecasts[answer.id], language),),
         )
-    title, ask = wording.crisis_title(game.space, game.names, crisis), translate_message(HEADINGS["appeal"], language)
+    title, ask = wording.crisis_title(game.space, game.names, crisis), translate("What do you ask of your allies?", language)
     brief = Brief(translate("Your crisis", language), title, "", ask, captions, crisis=crisis)
     return brief if theatre_of(game.space, crisis) < 0 else _with_sides(brief, wars, language)
 
@@ -65,8 +43,7 @@ def _figures(forecast: WarForecast, language: str) -> Iterator[tuple[str, str]]:
         if forecast.stakes is not None:
             yield translate("Security with allied troops", language), f"{forecast.stakes[1]:.0f}"
             yield translate("Security after a refusal", language), f"{forecast.stakes[0]:.0f}"
-    if forecast.outcomes is not None:
-        yield translate("Score, as the fight has begun", language), f"{forecast.outcomes.score:.0f}"
+    yield translate("Score, as the fight has begun", language), f"{forecast.outcomes.score:.0f}"
 
 
 def _with_sides(brief: Brief, wars: Wars, language: str) -> Brief:

@@ -57,7 +57,8 @@ NUMBERED = re.compile(r".* (\d+)")
 def odds_words(words: Sequence[str], chance: float, language: str) -> Effect:
     """Return the one of five `words`, from the least likely on, that stands for a chance."""
     band = bisect(BANDS, chance)
-    return Effect(translate(words[band], language), TONES[band])
+    text = translate(words[band], language)
+    return Effect(text, TONES[band], exact=f"{text} ({percent(round(chance, 2))})")
 
 
 def help_arrows(before: float, after: float) -> str:
@@ -68,9 +69,10 @@ def help_arrows(before: float, after: float) -> str:
 
 def help_change(before: float, after: float, language: str) -> Effect:
     """Word a change in the seat's own chance of help."""
+    exact = translate("Help for you {arrows}", language, arrows=" → ".join(percent(round(one, 2)) for one in (before, after)))
     if not (arrows := help_arrows(before, after)):
-        return Effect(translate("Help for you: little change", language))
-    return Effect(translate("Help for you {arrows}", language, arrows=arrows), "good" if after > before else "bad")
+        return Effect(translate("Help for you: little change", language), exact=exact)
+    return Effect(translate("Help for you {arrows}", language, arrows=arrows), "good" if after > before else "bad", exact=exact)
 
 
 def states_words(names: Names, *states: int) -> str:

@@ -34,12 +34,12 @@ REAL = 0.8
 """A minor card is dealt only if this share of all answers dealt still gives an order or has an effect."""
 URGENT = 0.4
 """The monthly chance from which a generic card is dealt even if generic cards have had their share (`generic_share`)."""
-GAP_REWORDED, GAP_GENERIC, GAP_OTHER = 12, 15, 36
-"""Months until a card may return: with an `again` text, a generic one that is not rationed, and any other."""
+GAP_REWORDED, GAP_OTHER = 12, 36
+"""Months until a seat's own card may return: with an `again` text, and without."""
 FORGOTTEN = 3652
 """Days after which a generic card that is not rationed may say the same again. A seat without own cards has nothing else."""
 GAP_SELDOM = 120
-"""Months until a generic card may return in a game that `skips_routine`. It must also be urgent or have an unused text."""
+"""Months until a generic card may return. It must also be urgent or have an unused text."""
 GAP_GUESTS = 6
 """Months between two cards on allied troops that have outstayed a fight."""
 
@@ -189,12 +189,10 @@ def is_too_recent(cabinet: Advisers, name: str) -> bool:
         last = next(one["day"] for one in entries if (one["state"], one["card"], one["part"]) == (cabinet.state, name, "dealt"))
         return (cabinet.game.today - date.fromisoformat(last)).days < max(1, card.cooldown)
     is_reworded = log.times[name] <= len(card.again)
-    if cabinet.game.skips_routine and name not in cabinet.own:
+    if name not in cabinet.own:
         months = GAP_SELDOM if is_reworded or (card.rate or 0.0) >= URGENT else NEVER
-    elif is_reworded:
-        months = GAP_REWORDED
     else:
-        months = GAP_GENERIC if _is_routine(cabinet, name) else GAP_OTHER
+        months = GAP_REWORDED if is_reworded else GAP_OTHER
     return cabinet.cards[name].once or log.month - log.dealt[name] < months
 
 

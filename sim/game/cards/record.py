@@ -40,8 +40,6 @@ class GameRecord(GamePosition):
     def __init__(self, beginning: GameStart, is_blank: bool = False) -> None:
         """Start the record on a game's first day. A blank one stays empty, because a stored past will replace it."""
         super().__init__(beginning)
-        self.skips_routine = False
-        """Whether generic cards seldom return, and ministers take the votes and offers that change little. The window sets it."""
         begun = beginning.begun
         self.decks = {state: select_cards(self.scenario, begun, state) for state in self.seats.people} if begun else {}
         self.ledger_builders = {state: LedgerBuilder(self, state, deck.cards) for state, deck in self.decks.items()}

@@ -140,7 +140,7 @@ def _forecast_at_appeal(past: Game, seat: str, end: int) -> Outcomes | None:
         past.rewind(later)
         wars = Wars(past, seat)
         if (appeal := wars.appeal()) is not None:
-            return next(iter(wars.rehearse("appeal", appeal.subject).result().values())).outcomes
+            return next(iter(wars.rehearse(appeal.subject).result().values())).outcomes
     return None
 
 

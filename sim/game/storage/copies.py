@@ -34,9 +34,7 @@ class GameParts(NamedTuple):
 def parts_of(game: Game) -> GameParts:
     """Return the parts of a game at its present position. Later play does not change them."""
     frame = game.bare_checkpoint()
-    attributes = {
-        name: deepcopy(getattr(game, name)) for name in ("at_table", "halted_on", "thought_on", "notes", "skips_routine")
-    }
+    attributes = {name: deepcopy(getattr(game, name)) for name in ("at_table", "halted_on", "thought_on", "notes")}
     return GameParts(game.beginning, [_branch_copy(branch) for branch in game.branches], game.branch.number, frame, attributes)
 
 
@@ -57,6 +55,19 @@ def copy_of(game: Game, blind: bool = False, sample: int = 0) -> Game:
         beginning.start, beginning.setup = replace(beginning.start, setting=setting), replace(game.setup, seed=seed)
         parts = parts._replace(beginning=beginning, frame=parts.frame._replace(content=space.content()))
     return parts.assemble()
+
+
+def copy_at(game: Game, branch: int, day: int, orders: int) -> Game:
+    """Return a copy of a game in which a branch ends after so many `orders` of an earlier day."""
+    past = copy_of(game)
+    past.switch(branch)
+    past.rewind(day)
+    past.give_again(orders)
+    if past.is_past:
+        past.branch_here()
+        past.branches[branch] = past.branches.pop()
+        past.branch.number = branch  # it selects the random numbers of forecasts
+    return past
 
 
 def restarted(game: Game, seed: int) -> Game:

@@ -4,13 +4,14 @@ from collections.abc import Iterable, Iterator
 from functools import partial
 
 from sim.game.session import Game
+from sim.game.turns.bargain_wording import action_numbers, describe_action, describe_arrangement, describe_offer, offer_numbers
 from sim.game.turns.convoys import convoy_moves
-from sim.game.turns.council_descriptions import action_numbers, describe_action, describe_offer, offer_numbers
 from sim.game.turns.finance_moves import finance_moves
 from sim.game.turns.questions import Description, Facts, Move
 from sim.game.view.bargains import Offer
 from sim.game.view.convoys import Convoys
 from sim.game.view.council import Action, Council
+from sim.game.view.fights import Fights
 from sim.game.view.finances import Finances
 from sim.rules.orders.order import Order
 
@@ -49,6 +50,16 @@ def vote_bargains(game: Game, seat: str, serial: int) -> Iterator[Move]:
         if offer.refusal is None and (order.kind, offer.whom, order.option) not in made:
             make, describe = partial(game.give, order), partial(describe_listed, offer)
             yield Move(offer_id(order), "offer", make, describe, order, estimate=partial(estimate, offer))
+
+
+def arrangements(game: Game, seat: str, force: int) -> Iterator[Move]:
+    """Yield the changes that a seat can make to its contingent before it answers a request for troops."""
+    fights = Fights(game, seat)
+    for order, label, refusal in fights.arrangements(force):
+        if not refusal:
+            about = [order.whom] if order.whom else [f"{order.value:g}"] if order.value else []
+            describe = partial(describe_arrangement, fights, order, label)
+            yield Move(":".join((order.kind, order.option, *about)), "contingent", partial(game.give, order), describe, order)
 
 
 def proposals(game: Game, seat: str) -> Iterator[Move]:

@@ -4,7 +4,7 @@ from random import Random
 
 from sim.game.session import Game
 from sim.game.turns.bargains import made_today
-from sim.game.turns.questions import CARD, FIGHT, HAND, PASS, VOTE, WAR_KINDS, Move, Question
+from sim.game.turns.questions import CARD, HAND, PASS, PLAN, VOTE, Move, Question
 from sim.game.turns.table import Table
 from sim.game.view.appeals import calendar_of, is_position
 from sim.game.view.calendar import DECISIONS
@@ -65,7 +65,7 @@ def judgement(table: Table, bargains: bool = True) -> Move:
         side = advised_side(table)
         offers = best_offers(table, side) if bargains and stage != "open" else []
         return offers[0] if offers else question.move(f"vote:{side}") or question.answers[0]
-    if question.kind in (FIGHT, *WAR_KINDS):
+    if question.kind == PLAN:
         return question.answers[0]
     return max(question.answers, key=lambda move: printed_worth(table.game, question.seat, move))
 
@@ -78,7 +78,7 @@ def planner(table: Table) -> Move:
     question = open_question(table)
     wars, decision = Wars(table.game, question.seat), table.schedule.decision_of(question.turn)
     is_appeal = decision is not None and decision == wars.appeal()
-    if is_appeal or (question.kind in WAR_KINDS and wars.is_announced(int(question.turn.subject))):
+    if is_appeal or (question.kind == PLAN and wars.is_announced(int(question.turn.subject))):
         return max(question.answers[1:], key=lambda move: move.facts["outlook"]["score"])
     if not is_calendar_question(table):
         return judgement(table)
@@ -119,7 +119,7 @@ def best_offers(table: Table, side: str) -> list[Move]:
 
 def printed_worth(game: Game, seat: str, move: Move) -> float:
     """Return what an answer to a card gains over leaving the card, by its printed effects and price; 0 for other moves."""
-    facts = move.facts
+    facts = move.numbers
     if "works" not in facts:
         return 0.0
     threat, home, trust = game.meters(seat)

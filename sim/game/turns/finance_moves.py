@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from sim.game.diplomacy.available_orders import refusal_of
-from sim.game.turns.council_descriptions import action_numbers
+from sim.game.turns.bargain_wording import action_numbers
 from sim.game.turns.questions import Description, Facts, Move
 from sim.game.view.council import Action
 from sim.game.view.finances import BudgetReading, Finances, GarrisonReading

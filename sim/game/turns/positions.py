@@ -4,6 +4,7 @@ from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.turns.questions import VOTE
 from sim.game.view.fights import Fights
+from sim.game.view.relief import is_for_main_war
 from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.orders.order import Order
 from sim.rules.orders.prices import open_motion_index
@@ -49,3 +50,11 @@ def answer_by_position(game: Game, decision: OpenDecision) -> Order | None:
         return None
     order = answer_order(decision, option) if option in decision.options else None
     return order if order is not None and game.try_order(order) is None else None
+
+
+def has_relief_to_choose(game: Game, decision: OpenDecision) -> bool:
+    """Return whether a decision asks for troops for the main war, which neither a ballot has refused nor a card asks for."""
+    cabinet = game.cabinets.get(str(decision.state))
+    if not is_for_main_war(game, decision) or (cabinet is not None and decision.kind in cabinet.asked_on_cards()):
+        return False
+    return (answer := answer_by_position(game, decision)) is None or answer.option == "yes"

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
-from functools import cached_property
+from functools import cache, cached_property, partial
 from typing import Any, NamedTuple
 
 from sim.game.briefs.records import Brief
@@ -11,29 +11,30 @@ from sim.rules.orders.edits import Refusal
 from sim.rules.orders.order import Order
 from sim.utils.language.translation import ENGLISH, translate, translate_message
 
-HAND, CARD, DECISION, VOTE, FIGHT = "hand", "card", "decision", "vote", "fight"
-KINDS = (HAND, CARD, DECISION, VOTE, FIGHT)
-"""The kinds of question, in the order of a day: the month's cards, a card due today, a decision, a vote, a turn of a fight."""
-WAR_KINDS = RESERVES, TERMS = "reserves", "terms"
-"""The questions of a war whose turns are left to the General Staff. Beside them, `FIGHT` is put only to a player in command."""
-STAFF_KINDS = (HAND, CARD, DECISION, VOTE, *WAR_KINDS)
-"""The kinds of question for a seat that gives no orders to units."""
-PLAN = "plan"
-"""The window's question at a turning point of a fight, in place of `FIGHT` and `WAR_KINDS`. It is no stable interface."""
-WINDOW_KINDS = (HAND, CARD, DECISION, VOTE, PLAN)
+HAND, CARD, DECISION, VOTE, PLAN = "hand", "card", "decision", "vote", "plan"
+"""The names of the kinds of question (`sim.game.turns.kinds`)."""
 
 PASS = "pass"
 """The id and category of the move that leaves the rest of a question to ministers or commanders."""
+FIGHT = "fight"
+"""The category of the moves of a plan."""
+CATEGORIES = {
+    "vote": "vote", "appeal": "appeal", "contribute": "contingent", "membership": "membership", "renew": "membership",
+    "amend": "clause", "deal": "offer", "keep": "offer", "consent": "contingent", "sign": "clause", "own_help": "contingent",
+}  # fmt: skip
+"""The category of a move by the kind of order that it gives."""
 ALLIANCE = frozenset(("vote", "offer", "appeal", "contingent", "clause", "membership"))
 """The categories of moves that concern the alliance. The others are `pass`, `card`, `decision` and `fight`."""
 
 Facts = Mapping[str, Any]
 """Plain data that can be written as JSON."""
 FORECASTS = frozenset((
-    "chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "ends", "advice", "outlook",
+    "chance", "works", "fails", "if_left", "effects", "acceptance", "gain", "yes", "ministers_yes", "outlook",
     "harms_goals",
 ))  # fmt: skip
 """The keys of facts that hold printed effects and chances, as opposed to the situation and prices."""
+
+MOVE_READINGS = ("description", "facts", "numbers")
 
 
 class Description(NamedTuple):
@@ -61,7 +62,7 @@ class Turn(NamedTuple):
     """Something that waits for a seat today.
 
     Attributes:
-        kind: One of `KINDS` or `WAR_KINDS`.
+        kind: One of `KINDS`.
         subject: The id of a card, or the serial of a decision, motion or crisis; "" for the month's cards.
     """
 
@@ -80,7 +81,8 @@ class Move:
         order: The order that it gives, if it is a single one.
         option: The option that it chooses in an open decision, directly or on a card.
         ends_turn: Whether the question is closed afterwards. Otherwise it is put again, with the remaining moves.
-        estimate: Computes `numbers`, where that is much faster than `describe`.
+        measure: Computes `facts`, where `describe` gives only the words.
+        estimate: Computes `numbers`, where that is much faster than `facts`.
     """
 
     id: str
@@ -90,11 +92,12 @@ class Move:
     order: Order | None = field(default=None, repr=False)
     ends_turn: bool = False
     option: str = ""
+    measure: Callable[[], Facts] | None = field(default=None, repr=False)
     estimate: Callable[[], Facts] | None = field(default=None, repr=False)
 
     @cached_property
     def description(self) -> Description:
-        """The move in words and as data."""
+        """The move in words. Use `facts` for its data."""
         return self.describe()
 
     @property
@@ -102,10 +105,10 @@ class Move:
         """The move and its price in plain words."""
         return self.description.text
 
-    @property
+    @cached_property
     def facts(self) -> Facts:
         """The prices, chances and effects that the screen shows for the move."""
-        return self.description.facts
+        return self.description.facts if self.measure is None else self.measure()
 
     @cached_property
     def numbers(self) -> Facts:
@@ -113,9 +116,24 @@ class Move:
         return self.facts if self.estimate is None else self.estimate()
 
 
+class Parts(NamedTuple):
+    """The functions that compute the costly parts of a `Question`, by their names there."""
+
+    further_moves: Callable[[], Iterable[Move]]
+    initiatives: Callable[[], Iterable[Move]]
+    situation: Callable[[], Description]
+    briefs: Callable[[], tuple[Brief, ...]]
+    wording: Callable[[], Description]
+    matter: Callable[[], Facts]
+    stakes: Callable[[], str]
+
+
 @dataclass(eq=False)
 class Question:
-    """What one seat is asked now. It holds only what that seat's screen shows, and is valid until the next move.
+    """What one seat is asked now. It holds only what that seat's screen shows.
+
+    Texts and facts are computed on first use. Those of a question that is kept after its move are still those of its day, but
+    the first reading then replays the game in a copy.
 
     Attributes:
         answers: The moves that deal with the matter itself. The first is always `PASS`.
@@ -124,23 +142,18 @@ class Question:
     turn: Turn
     day: date
     answers: tuple[Move, ...]
-    describe: Callable[[], Description] = field(repr=False)
-    list_bargains: Callable[[], Iterable[Move]] = field(repr=False)
-    list_initiatives: Callable[[], Iterable[Move]] = field(repr=False)
-    describe_seat: Callable[[], Description] = field(repr=False)
+    parts: Parts = field(repr=False)
     language: str = field(default=ENGLISH, repr=False)
-    describe_stakes: Callable[[], str] = field(default=str, repr=False)
-    describe_briefly: Callable[[], tuple[Brief, ...]] = field(default=tuple, repr=False)
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
-        """The answers, followed by the ways to bargain over the matter first."""
-        return (*self.answers, *self.list_bargains())
+        """The answers, followed by the ways to bargain first, or by the orders to single units."""
+        return (*self.answers, *self.parts.further_moves())
 
     @cached_property
     def initiatives(self) -> tuple[Move, ...]:
         """The moves that the window's panels offer at any time, such as tabling a motion. They leave the question open."""
-        return tuple(self.list_initiatives())
+        return tuple(self.parts.initiatives())
 
     @property
     def seat(self) -> str:
@@ -149,39 +162,46 @@ class Question:
 
     @property
     def kind(self) -> str:
-        """One of `KINDS` or `WAR_KINDS`."""
+        """One of `KINDS`."""
         return self.turn.kind
 
     @cached_property
-    def matter(self) -> Description:
-        """What the question is about, without the seat's situation and the moves."""
-        return self.describe()
+    def situation(self) -> Description:
+        """The seat's meters, means and goals."""
+        return self.parts.situation()
+
+    @cached_property
+    def wording(self) -> Description:
+        """The `briefs` as text, without the moves."""
+        return self.parts.wording()
+
+    @cached_property
+    def matter(self) -> Facts:
+        """What the question is about, as data."""
+        return self.parts.matter()
 
     @cached_property
     def briefs(self) -> tuple[Brief, ...]:
         """The matter as the window shows it; for the month's cards, each card. It is no part of the stable interface."""
-        return self.describe_briefly()
+        return self.parts.briefs()
 
     @cached_property
     def stakes(self) -> str:
         """For a vote, what follows if the motion passes and if it is blocked; otherwise "". This takes up to a second."""
-        return self.describe_stakes()
-
-    @cached_property
-    def _description(self) -> Description:
-        return self.describe_seat().then(self.matter)
+        return self.parts.stakes()
 
     @property
     def text(self) -> str:
         """The seat's situation, the matter, its stakes and the moves as plain text."""
         stakes, listed = [self.stakes] if self.stakes else [], (f"- {move.id}: {move.text}" for move in self.moves)
-        return "\n".join([self._description.text, *stakes, translate("Moves:", self.language), *listed])
+        return "\n".join([self.situation.text, self.wording.text, *stakes, translate("Moves:", self.language), *listed])
 
     @property
     def facts(self) -> Facts:
         """The content of `text` as data, except the `stakes`."""
         moves = [{"id": move.id, "category": move.category, "text": move.text, **move.facts} for move in self.moves]
-        return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description.facts, "moves": moves}
+        head = {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat()}
+        return {**head, **self.situation.facts, **self.matter, "moves": moves}
 
     def move(self, id: str) -> Move | None:
         """Return the move or initiative with this id, or None."""
@@ -190,6 +210,24 @@ class Question:
                 if move.id == id:
                     return move
         return None
+
+    def detach(self, put_again: Callable[[], "Question"]) -> None:
+        """Read from now on from the same question in a copy of the game, which `put_again` makes when it is first needed."""
+        again = cache(put_again)
+
+        def part(name: str) -> Any:
+            return getattr(again().parts, name)()
+
+        def of_move(id: str, name: str) -> Any:
+            return getattr(again().move(id), name)
+
+        self.parts = Parts(*(partial(part, name) for name in Parts._fields))
+        for move in (*vars(self).get("moves", self.answers), *vars(self).get("initiatives", ())):
+            move.describe, move.measure, move.estimate = (partial(of_move, move.id, name) for name in MOVE_READINGS)
+
+
+class ExpiredQuestion(ValueError):
+    """A kept question that cannot be read any more, because its day cannot be replayed."""
 
 
 class IllegalMove(ValueError):

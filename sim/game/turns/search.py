@@ -9,7 +9,7 @@ from sim.game.forecasting.hidden_information import MaskedWorld, fork_rng_key
 from sim.game.forecasting.rollouts import Rollouts
 from sim.game.turns.bargains import made_today, proposals
 from sim.game.turns.baselines import best_offers, judgement, open_question, printed_worth
-from sim.game.turns.questions import FIGHT, HAND, VOTE, WAR_KINDS, Move, Question
+from sim.game.turns.questions import HAND, PLAN, VOTE, Move, Question
 from sim.game.turns.table import Table
 from sim.rules.world.buffer import StateBuffer
 
@@ -76,7 +76,7 @@ class Search:
         if question.kind == VOTE:
             opposite = "vote:no" if judgement(table, bargains=False).id == "vote:yes" else "vote:yes"
             return next((move for move in question.answers if move.id == opposite), question.answers[0])
-        if question.kind in (FIGHT, *WAR_KINDS):
+        if question.kind == PLAN:
             return question.answers[0]
         return min(question.answers, key=lambda move: printed_worth(table.game, question.seat, move))
 
@@ -87,7 +87,7 @@ class Search:
 
     def candidates(self, table: Table, question: Question, default: Move) -> list[Move]:
         """Return the moves to compare with the default. Cards are taken one at a time, and amendments once a season."""
-        if question.kind in (FIGHT, *WAR_KINDS) or (not self.bargains and self._is_offer(table, question)):
+        if question.kind == PLAN or (not self.bargains and self._is_offer(table, question)):
             return []
         if question.kind == VOTE:
             found = [move for move in question.answers if move.id in ("vote:yes", "vote:no")]

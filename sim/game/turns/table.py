@@ -1,7 +1,6 @@
-"""A game as a sequence of questions, for benchmarks and programs. The window asks the same ones (`schedule`)."""
+"""A game as a sequence of questions, for programs and for the window."""
 
 from collections.abc import Callable, Collection, Iterable
-from copy import copy
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -11,53 +10,23 @@ from sim.game.core.failure import SimulationError
 from sim.game.core.players import PERSON
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.storage.copies import copy_of, parts_of
-from sim.game.turns import descriptions, fight_descriptions, moves, war_descriptions
+from sim.game.storage.copies import copy_at, copy_of, parts_of
 from sim.game.turns.bargains import initiatives
-from sim.game.turns.briefing import briefs_of
-from sim.game.turns.council_descriptions import describe_appeal_vote, describe_decision, describe_motion, describe_stakes
 from sim.game.turns.finance_moves import explain_refused_move
+from sim.game.turns.kinds.listing import KINDS
+from sim.game.turns.memory import Key, Memory
 from sim.game.turns.pickling import pickle_parts, unpickle_parts
-from sim.game.turns.questions import (
-    CARD,
-    DECISION,
-    FIGHT,
-    HAND,
-    KINDS,
-    PASS,
-    PLAN,
-    STAFF_KINDS,
-    VOTE,
-    WAR_KINDS,
-    Description,
-    IllegalMove,
-    Move,
-    Question,
-    Turn,
-)
-from sim.game.turns.relief import relief_moves
+from sim.game.turns.questions import PASS, Description, ExpiredQuestion, IllegalMove, Move, Parts, Question, Turn
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
-from sim.game.turns.war_decisions import plan_moves
-from sim.game.view.appeals import is_position
-from sim.game.view.cards import Cards
-from sim.game.view.council import Council
-from sim.game.view.fights import Fights
+from sim.game.turns.situation import situation
+from sim.game.turns.text import describe_briefs
 from sim.game.view.finances import Finances
-from sim.game.view.wars import Wars
 from sim.utils.language.messages import Message
 from sim.utils.language.translation import ENGLISH, names_in, require_language, translate
 
 Player = Callable[["Table"], Move | str]
 """Chooses a move for a table's open question."""
-Listing = tuple[Iterable[Move], Callable[[], Description]]
-PASSING = {
-    HAND: Message("leave all unanswered cards to your ministers"), CARD: Message("leave the card to your ministers"),
-    DECISION: Message("leave the decision to your ministers"), VOTE: Message("leave the vote to your ministers"),
-    FIGHT: Message("end the turn; units without new orders follow their commanders' plan"),
-    **dict.fromkeys(WAR_KINDS, Message("give no new order")), PLAN: Message("leave the whole fight to the General Staff"),
-}  # fmt: skip
-"""What passing does, by kind of question."""
 
 
 class Table:
@@ -71,18 +40,16 @@ class Table:
         """Attach to a game. It advances when `question` is first read.
 
         Args:
-            ask: The kinds of question to put (`KINDS`, "reserves" and "terms"). The others are left to ministers and commanders.
-                By default `KINDS`; if a seat follows a calendar, "reserves" and "terms" take the place of "fight".
+            ask: The kinds of question to put, by default all `KINDS`. The others are left to ministers and commanders.
             language: The language of all texts, such as "ru". By default the game's, which begins as English.
 
         Raises:
             ValueError: A kind or the language is unknown.
         """
-        if ask is None:
-            calendar = game.scenario.calendar
-            ask = STAFF_KINDS if calendar is not None and calendar.state in game.seats.people else KINDS
-        self.game, self.schedule = game, Schedule(game, ask)
+        self.game, self.schedule = game, Schedule(game, KINDS if ask is None else ask)
         self._question: Question | None = None
+        self._recall: Callable[[], Question] | None = None
+        self._is_blind = False
         if language is not None:
             self.set_language(language)
 
@@ -114,10 +81,8 @@ class Table:
         Raises:
             SaveError: The file cannot be opened.
         """
-        table = cls(saves.load(path), language=language)
-        restore_schedule(table.schedule)
-        if ask is not None:
-            table.schedule.ask = Schedule(table.game, ask).ask
+        table = cls(saves.load(path), ask, language)
+        restore_schedule(table.schedule, None if ask is None else table.schedule.ask)
         return table
 
     def save(self, path: str | Path, title: str = "", number: int | None = None) -> Path:
@@ -170,7 +135,9 @@ class Table:
 
     def refresh(self) -> None:
         """Forget the open question, after the game was changed, rewound or switched to another branch."""
-        self._question = None
+        if self._question is not None and self._recall is not None:
+            self._question.detach(self._recall)
+        self._question = self._recall = None
 
     def play(self, move: Move | str) -> None:
         """Play a move of the open question, given as itself or by its id.
@@ -193,7 +160,7 @@ class Table:
             raise IllegalMove(id, refusal.text, tuple(one.id for one in question.moves if one is not chosen), language)
         if chosen.ends_turn:
             self.schedule.close(question.turn)
-        self._question = None
+        self.refresh()
 
     def play_out(self, player: Player) -> "Table":
         """Let a function choose every remaining move, and return the table."""
@@ -209,96 +176,53 @@ class Table:
     def clone(self, blind: bool = False, sample: int = 0) -> "Table":
         """Return an independent table at the same question. See `copy_of` for `blind` and `sample`."""
         new = Table(copy_of(self.game, blind, sample), self.schedule.ask, self.game.names.language)
-        new._set_memory(self._copy_memory())
+        new.schedule.copy_from(self.schedule)
+        new._is_blind = blind or self._is_blind
         return new
 
     def __getstate__(self) -> dict[str, Any]:
         """Return the state for `pickle` and `deepcopy`. The game travels as its parts, and the question is put again."""
-        game = self.game
-        parts = pickle_parts((parts_of(game), self.schedule.ask, self._copy_memory(), game.names.language), game.space.drawn)
-        return vars(self) | {"game": parts, "schedule": None, "_question": None}
+        game, memory = self.game, Memory(self.game, self.schedule.ask)
+        memory.copy_from(self.schedule)
+        del memory.game, memory.wars.game
+        parts = pickle_parts((parts_of(game), memory, game.names.language), game.space.drawn)
+        return vars(self) | {"game": parts, "schedule": None, "_question": None, "_recall": None}
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         """Rebuild the game and its schedule."""
-        parts, ask, memory, language = unpickle_parts(state["game"])
+        parts, memory, language = unpickle_parts(state["game"])
         game = parts.assemble()
-        vars(self).update(state, game=game, schedule=Schedule(game, ask))
-        self._set_memory(memory)
+        vars(self).update(state, game=game, schedule=Schedule(game, memory.ask))
+        self.schedule.copy_from(memory)
         self.set_language(language)
-
-    def _copy_memory(self) -> list[dict[str, Any]]:
-        """Return what the schedule and its fights remember."""
-        return [
-            {name: copy(value) for name, value in vars(part).items() if isinstance(value, set | dict | str)}
-            for part in (self.schedule, self.schedule.fights, self.schedule.wars)
-        ]
-
-    def _set_memory(self, memory: list[dict[str, Any]]) -> None:
-        for part, values in zip((self.schedule, self.schedule.fights, self.schedule.wars), memory, strict=False):
-            vars(part).update(values)
 
     def _put(self, turn: Turn) -> Question | None:
         """Return a turn's question. If it leaves nothing to choose, close the turn and return None."""
-        self.game.at_table = turn.seat if self.game.cabinets else ""
-        card = self.schedule.card_of(turn)
-        listed, describe = self._listing(turn, card)
-        leave = partial(self._leave, turn, card)
-        legal = tuple(listed)
-        if not legal:
-            leave()
-            self.schedule.close(turn)
+        game, schedule, language = self.game, self.schedule, self.game.names.language
+        game.at_table = turn.seat if game.cabinets else ""
+        kind = schedule.kind_of(turn)
+        assert kind is not None
+        if not (answers := tuple(kind.answers())):
+            kind.skip()
+            schedule.close(turn)
             return None
-        game, language = self.game, self.game.names.language
-        passing = Move(PASS, PASS, leave, lambda: Description(translate(PASSING[turn.kind], language), {}), ends_turn=True)
-        bargains = partial(
-            moves.bargaining_moves, game, self.schedule.decision_of(turn) if turn.kind in (VOTE, DECISION) else None
-        )
-        if turn.kind == PLAN:
-            bargains = partial(plan_moves, self.schedule.wars.plans(turn), of_units=True)
-            passing.make = partial(self.schedule.wars.leave_to_staff, turn)
-        others, situation = partial(initiatives, game, turn.seat), partial(descriptions.situation, game, turn.seat)
-        stakes = partial(describe_stakes, Council(game, turn.seat), int(turn.subject)) if turn.kind == VOTE else str
-        briefs = partial(briefs_of, self.schedule, turn, card)
-        return Question(turn, game.today, (passing, *legal), describe, bargains, others, situation, language, stakes, briefs)
+        passing = Move(PASS, PASS, kind.leave, lambda: Description(translate(kind.passing, language), {}), ends_turn=True)
+        parts = Parts(
+            kind.further_moves, partial(initiatives, game, turn.seat), partial(situation, game, turn.seat), lambda: kind.briefs,
+            lambda: describe_briefs(kind.briefs, game.names), kind.facts, kind.stakes,
+        )  # fmt: skip
+        ids = [move.id for move in answers]
+        self._recall = partial(self._put_again, schedule.key(turn), game.given_today, schedule.early, ids, language)
+        return Question(turn, game.today, (passing, *answers), parts, language)
 
-    def _listing(self, turn: Turn, card: str) -> Listing:
-        """Return a turn's moves, and the function that describes its matter."""
-        game, cards = self.game, Cards(self.game, turn.seat)
-        if card and turn.kind == DECISION and (decision := self.schedule.decision_of(turn)) is not None:
-            listed = moves.lawful(game, decision, moves.card_moves(cards, card))
-            return listed, partial(descriptions.decision_on_card, game, decision, card)
-        if card or turn.kind == HAND:
-            cabinet = game.cabinets[turn.seat]
-            if turn.kind == HAND and not cabinet.card_log.is_dealt:
-                cabinet.deal_cards()
-            return moves.card_moves(cards, card), partial(descriptions.cards, cards, card)
-        serial = int(turn.subject)
-        if turn.kind == PLAN:
-            war, field = self.schedule.wars.plans(turn), Fights(game, turn.seat).battlefield(serial)
-            has_choice = len(war.plans) > 1 or turn == self.schedule.early or self.schedule.wars.asks_every_turn
-            return plan_moves(war) if has_choice else (), partial(fight_descriptions.describe_fight, field)
-        if turn.kind == FIGHT:
-            fights = Fights(game, turn.seat)
-            field = fights.battlefield(serial)
-            listed = moves.fight_moves(fights, serial) if self.schedule.fights.needs_player(turn, field.battle) else ()
-            return listed, partial(fight_descriptions.describe_fight, field)
-        decision, wars = self.schedule.decision_of(turn), Wars(game, turn.seat)
-        if decision is None or decision == wars.appeal():
-            topic, crisis = (turn.kind, serial) if decision is None else (decision.kind, decision.subject)
-            return moves.war_moves(wars, topic, crisis), partial(war_descriptions.describe_question, wars, topic, crisis)
-        if self.schedule.asks_relief(decision):
-            return relief_moves(game, decision), partial(describe_decision, game, decision)
-        if turn.kind == VOTE:
-            describe = describe_appeal_vote if is_position(game, decision) else describe_motion
-            return moves.decision_moves(game, decision), partial(describe, Council(game, turn.seat), serial)
-        return moves.lawful(game, decision, moves.decision_moves(game, decision)), partial(describe_decision, game, decision)
-
-    def _leave(self, turn: Turn, card: str) -> None:
-        """Leave the rest of a turn to ministers."""
-        cabinet = self.game.cabinets.get(turn.seat)
-        if turn.kind == PLAN:
-            self.schedule.wars.take_only_answer(turn)
-        elif cabinet is not None and turn.kind == HAND:
-            cabinet.close()
-        elif cabinet is not None and card and cabinet.cards[card].is_by_itself and card not in cabinet.card_log.settled:
-            cabinet.leave(card)
+    def _put_again(self, key: Key, orders: int, early: Turn | None, answers: list[str], language: str) -> Question:
+        """Return an earlier question in a copy of the game. It followed so many `orders` of its day, with these `answers`."""
+        (branch, day, turn), question = key, None
+        if not self._is_blind:  # the past of a blind copy has other random numbers
+            table = Table(copy_at(self.game, branch, day, orders), self.schedule.ask, language)
+            table.schedule.copy_from(self.schedule, before=key)
+            table.schedule.early = early
+            question = table._put(turn) if table.game.day == day and table.schedule.kind_of(turn) else None
+        if question is None or [move.id for move in question.answers[1:]] != answers:
+            raise ExpiredQuestion("this question's day cannot be replayed; read a question before you answer it")
+        return question

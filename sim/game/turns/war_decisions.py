@@ -1,19 +1,18 @@
-"""When the window asks a player for the plan of a fight, and the moves that answer it."""
+"""When a player is asked for the plan of a fight."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable
 from functools import partial
 
 from sim.game.battles.battle import days_of_commands, fights_of, is_left, next_turn
 from sim.game.battles.calls import call_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.battles.turning_points import TurningPoint, turning_point
-from sim.game.battles.war_plans import Plan, WarPlans
+from sim.game.battles.war_plans import WarPlans
 from sim.game.briefs.war_plans import PlanWords
 from sim.game.core.standing_orders import HANDED_OVER, own_commands
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
-from sim.game.turns.questions import FIGHT, Description, Move, Turn
-from sim.game.turns.wars import SERIOUS
+from sim.game.turns.questions import Turn
 from sim.game.view.calendar import Calendar
 from sim.game.view.wars import Wars
 from sim.narration.script import is_off_map
@@ -22,9 +21,12 @@ from sim.rules.orders.troop_orders import commands_of, side_of, theatre_of
 from sim.rules.vocab.theatre import RUNNING
 from sim.scenario.models.bookmarks import ADDED_CRISIS
 
+SERIOUS = 0.3
+"""The intensity from which a fight asks anything (a judgement). A skirmish is over before an answer could matter."""
+
 
 class WarDecisions:
-    """The turning points of a game's fights. After a load, the record of orders stands in for its memory."""
+    """The turning points of a game's fights. In a save without its memory, the record of orders stands in for it."""
 
     def __init__(self, game: Game) -> None:
         """Start with no fight reviewed."""
@@ -38,6 +40,11 @@ class WarDecisions:
         self.asks_every_turn = False
         self._reviewed: dict[Turn, tuple[int, int, int]] = {}
         """The position of each fight's last review. Only another player's offer asks again on the same day."""
+
+    def copy_from(self, other: "WarDecisions", is_kept: Callable[[tuple[int, int, Turn]], bool]) -> None:
+        """Remember some of what another game has reviewed."""
+        self.reviews = {key: places for key, places in other.reviews.items() if is_kept(key)}
+        self.left, self.asks_every_turn = {*filter(is_kept, other.left)}, other.asks_every_turn
 
     def is_played(self, turn: Turn) -> bool:
         """Return whether a fight asks its seat anything. A short start or a what-if asks only about its main war."""
@@ -132,13 +139,3 @@ class WarDecisions:
         (earlier := copy_of(self.game)).rewind(day)
         slot = theatre_of(earlier.space, int(turn.subject))
         return read_fight(earlier.space.world, self.game.setting, slot, int(turn.subject)).lost if slot >= 0 else self._lost(turn)
-
-
-def plan_moves(war: WarPlans, of_units: bool = False) -> Iterator[Move]:
-    """Yield the answers at a turning point, or else the orders to single units. Either ends the turn."""
-
-    def describe(plan: Plan) -> Description:
-        return Description(PlanWords(war).title(plan), {})
-
-    for plan in war.unit_moves if of_units else war.plans:
-        yield Move(plan.id, FIGHT, partial(war.adopt, plan), partial(describe, plan), ends_turn=True)

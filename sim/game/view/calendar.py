@@ -156,6 +156,10 @@ class Calendar(Subject):
         ally = self.allies()[state]
         return ally.price if ally.price is not None and ally.relation != "friend" else BillEntry()
 
+    def rebuff(self) -> float:
+        """Return the office that a rejected motion would cost today."""
+        return min(self.game.setting.parameters["calendar_rebuff"].item(0), self.outcomes().office)
+
     def courted(self) -> str:
         """Return the member to which the rival goes after the open visit or telephone call, or ""."""
         return next((state for state, ally in self.allies().items() if ally.is_courted), "")

@@ -1,15 +1,12 @@
-"""The three questions of a war, as one seat knows them: reserves, terms, and the appeal in a calendar's announced crisis."""
+"""A calendar's announced crisis as its seat knows it: what it can ask for, and how the council has answered."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, NamedTuple
 
 import numpy as np
 
-from sim.game.battles.battle import RESERVES, suing_enemy
 from sim.game.battles.calls import is_call
-from sim.game.core.command_prices import price_of_commands
 from sim.game.core.forks import fork_with_orders
-from sim.game.core.standing_orders import HANDED_OVER, is_suing
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.forecasting.fight_scores import scores_of
@@ -24,20 +21,12 @@ from sim.rules.fights.order_preview import SEEN
 from sim.rules.orders.dispatch import OpenDecision
 from sim.rules.orders.order import Order
 from sim.rules.orders.prices import open_crisis_index
-from sim.rules.orders.troop_orders import side_of, theatre_of
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.world.calendars import is_announced
 from sim.rules.world.crises.cases import measures_in_crisis
-from sim.rules.world.crises.rounds import has_rounds
 from sim.utils.language.messages import Message, join_messages
 
-TOPICS = ("appeal", "reserves", "terms")
-HEADINGS = {
-    "appeal": Message("What do you ask of your allies?"),
-    "reserves": Message("Do you call up the reserves?"),
-    "terms": Message("Do you offer terms?"),
-}
 WEAKER = {
     "mission": (
         Message("Ask only for observers"),
@@ -49,17 +38,12 @@ WEAKER = {
 
 
 class WarAnswer(NamedTuple):
-    """An answer to one of the `TOPICS`. `id` is its move id, such as `reserves:all`, and `text` says what it does and costs.
-
-    Attributes:
-        office: The points of office that it costs at once.
-    """
+    """A request. `id` is its move id, such as `appeal:none`, and `text` says what it does."""
 
     id: str
     order: Order
     title: Message
     text: Message
-    office: float = 0.0
 
 
 class WarForecast(NamedTuple):
@@ -69,8 +53,8 @@ class WarForecast(NamedTuple):
         ground: The seat's share of what is fought over at the end, from 0 to 1.
         dead: The deaths still to come.
         settled: The chance that it ends in a settlement.
-        outcomes: What a calendar scores, if this is its announced crisis.
-        granted: The chance that an appeal gets the help that it asks for; None for other answers.
+        outcomes: What the calendar scores.
+        granted: The chance that an appeal gets the help that it asks for; None if it asks for nothing.
         stakes: The security after a refusal and after a vote for troops, while that vote is open. The rest is then their mean,
             weighted by the calendar's chance of troops.
     """
@@ -78,7 +62,7 @@ class WarForecast(NamedTuple):
     ground: float
     dead: float
     settled: float
-    outcomes: Outcomes | None
+    outcomes: Outcomes
     granted: float | None
     stakes: tuple[float, float] | None = None
 
@@ -89,10 +73,10 @@ class NightCall(NamedTuple):
     price: Mapping[Any, str] | None
 
 
-def _forecast(fight: Fight, order: Order, chance: float | None, is_scored: bool) -> WarForecast:
+def _forecast(fight: Fight, order: Order, chance: float | None) -> WarForecast:
     """Return the forecast of an answer. Given the exact `chance` of troops, it weighs the fights without and with them."""
-    asked = kinds.INSTRUMENTS.index(order.option) if order.kind == "appeal" else None
-    weights = {FREE: 1.0} if chance is None or asked not in (None, *kinds.TROOPS) else {REFUSED: 1.0 - chance, GRANTED: chance}
+    asked = kinds.INSTRUMENTS.index(order.option)
+    weights = {FREE: 1.0} if chance is None or asked not in kinds.TROOPS else {REFUSED: 1.0 - chance, GRANTED: chance}
     cases = [fight.given(verdict) for verdict in weights]
     scores = [scores_of(case, fight.setting) for case in cases]
 
@@ -103,13 +87,13 @@ def _forecast(fight: Fight, order: Order, chance: float | None, is_scored: bool)
     settled, granted = mean(case.seen[:, SEEN.index("outcome")] == words.SETTLED for case in cases), None
     if asked:
         granted = chance if len(cases) > 1 else mean(case.granted >= min(kinds.PEACEKEEPERS, asked) for case in cases)
-    outcomes = Outcomes(*(mean(getattr(one, name) for one in scores) for name in Outcomes._fields)) if is_scored else None
+    outcomes = Outcomes(*(mean(getattr(one, name) for one in scores) for name in Outcomes._fields))
     stakes = (float(scores[0].security.mean()), float(scores[1].security.mean())) if len(cases) > 1 else None
     return WarForecast(kept if fight.side == words.HOLDER else 1.0 - kept, dead, settled, outcomes, granted, stakes)
 
 
 class Wars(Subject):
-    """A seat's answers to the questions of a war, and their forecasts. Crises are given by serial."""
+    """A seat's appeal in its announced crisis, with forecasts. Crises are given by serial."""
 
     def is_announced(self, crisis: int) -> bool:
         """Return whether a crisis is the one that the seat's calendar has announced, and is still under way."""
@@ -150,33 +134,17 @@ class Wars(Subject):
         space = self.game.space
         return rule_in_force(space, space.world.now["focus"].item(0), kinds.USE_OF_FORCE, self.game.names)
 
-    @cached_until_change
-    def options(self, topic: str, crisis: int) -> tuple[WarAnswer, ...]:
-        """Return the answers that the seat can give on one of the `TOPICS` today. The first leaves things as they are."""
-        if topic == "appeal":
-            return self._appeals(crisis)
-        slot = theatre_of(self.game.space, crisis)
-        side = side_of(self.game.space, slot, self.game.names.state(self.seat)) if slot >= 0 else -1
-        if side < 0:
-            return ()
-        answers = self._call_ups(crisis, slot, side) if topic == "reserves" else self._terms(crisis)
-        return tuple(answer for answer in answers if self.game.try_order(answer.order) is None)
-
     @slow_query
-    def rehearse(self, topic: str, crisis: int) -> Callable[[], dict[str, WarForecast]]:
-        """Return the forecast of each of the `options` by its id."""
-        answers, known = self.options(topic, crisis), self._chance_of_troops(crisis)
-        fight = Fight.of_crisis(self.game, crisis, self.seat) if answers else None
-        fights = {answer: self._after(fight, answer.order) for answer in answers if fight is not None}
-        is_scored = self.is_announced(crisis)
-        return lambda: {answer.id: _forecast(after, answer.order, known, is_scored) for answer, after in fights.items()}
-
-    def _after(self, fight: Fight, order: Order) -> Fight:
-        """Return the fight after an answer. An offer of terms stands until it is withdrawn."""
-        if order.kind == "command" and order.option != "reinforce":
-            own = 1 << fight.side
-            return fight._replace(offers=fight.offers | own if order.option == "talks" else fight.offers & ~own)
-        return fight._replace(space=fork_with_orders(fight.space, fight.setting, self.game.names, (order,)))
+    def rehearse(self, crisis: int) -> Callable[[], dict[str, WarForecast]]:
+        """Return the forecast of each of the `requests` by its id."""
+        answers, known = self.requests(crisis), self._chance_of_troops(crisis)
+        fight, names = Fight.of_crisis(self.game, crisis, self.seat) if answers else None, self.game.names
+        fights = {
+            answer: fight._replace(space=fork_with_orders(fight.space, fight.setting, names, (answer.order,)))
+            for answer in answers
+            if fight is not None
+        }
+        return lambda: {answer.id: _forecast(after, answer.order, known) for answer, after in fights.items()}
 
     def office_at_risk(self, crisis: int, measure: str) -> float:
         """Return the office that an appeal costs if the council rejects the ruling that it needs."""
@@ -197,10 +165,9 @@ class Wars(Subject):
         is_new = self.is_announced(crisis) and not self.last_votes()
         return Calendar(self.game, self.seat).chance_at_crisis() if is_new else None
 
-    def _command(self, option: str, crisis: int, value: float = 0.0) -> Order:
-        return Order(str(self.seat), "command", option, crisis, value)
-
-    def _appeals(self, crisis: int) -> tuple[WarAnswer, ...]:
+    @cached_until_change
+    def requests(self, crisis: int) -> tuple[WarAnswer, ...]:
+        """Return what the seat can ask for in its open appeal: troops, weaker help, or nothing."""
         decision, calendar = self.appeal(), Calendar(self.game, self.seat)
         if decision is None or decision.subject != crisis:
             return ()
@@ -221,43 +188,3 @@ class Wars(Subject):
             for option in labels
             if option in decision.options
         )
-
-    def _call_ups(self, crisis: int, slot: int, side: int) -> list[WarAnswer]:
-        reserve = self.game.space.world.theatre_sides["reserve"].item(slot, side)
-        stay = Message("Reservists replace your losses little by little, at no further cost.")
-        title = Message("Call up nobody")
-        if call(has_rounds, self.game.space.world.theatres[slot]):
-            title, stay = Message("Call up nobody now"), Message("Your ministers may call up reservists in a later round.")
-        answers = [WarAnswer("reserves:none", self._command(HANDED_OVER, crisis), title, stay)]
-        for id, title, share in (("some", Message("Call up a quarter"), RESERVES), ("all", Message("Call up everybody"), 1.0)):
-            order = self._command("reinforce", crisis, float(int(share * reserve)))
-            if self.game.try_order(order) is None:
-                answers.append(WarAnswer(f"reserves:{id}", order, title, *self._describe_call_up(order, side)))
-        return answers
-
-    def _describe_call_up(self, order: Order, side: int) -> tuple[Message, float]:
-        """Say what a call-up costs. Also return its cost in office."""
-        office, will, readiness, *_ = price_of_commands(self.game.space, self.game.setting, self.game.names, (order,), side)
-        sentences = [
-            Message("{:,.0f} reservists join at once, half of them unfit to attack.", order.value),
-            Message("Morale falls by {:.0f} points, and readiness at home by {:.0f}.", will, readiness),
-        ]
-        return join_messages(" ", sentences + ([Message("It costs {:.0f} office.", office)] if office >= 0.5 else [])), office
-
-    def _terms(self, crisis: int) -> list[WarAnswer]:
-        has_offered = is_suing(self.game, crisis, str(self.seat))
-        offer = Message(
-            "Your envoys offer talks before every turn, and your troops do not attack. Each refusal costs you morale, and "
-            "encourages the enemy."
-        )
-        title = Message("Offer terms")
-        if suing_enemy(self.game, crisis, str(self.seat)):
-            title, offer = Message("Accept their terms"), Message("The enemy has offered talks. If you agree, the fighting ends.")
-        fight_on = Message("Your envoys come home." if has_offered else "The General Staff attacks where it can.")
-        if call(has_rounds, self.game.space.world.theatres[theatre_of(self.game.space, crisis)]):
-            fight_on = join_messages(" ", (fight_on, Message("Your ministers may make peace in a later round.")))
-        answers = [
-            WarAnswer("terms:fight", self._command(HANDED_OVER, crisis), Message("Fight on"), fight_on),
-            WarAnswer("terms:offer", self._command("talks", crisis), title, offer),
-        ]
-        return answers[::-1] if has_offered else answers

@@ -28,7 +28,7 @@ Progress = Callable[[str, GameResult, int, int], None]
 def run_benchmark(
     agent: str | Callable[..., Any],
     out: str | Path,
-    suite: str | Suite = "quick-v1",
+    suite: str | Suite = "quick-v4",
     *,
     games: int | None = None,
     masked: bool = False,

@@ -50,26 +50,16 @@ class Suite:
         return [Case(scenario, *start, seed) for seed, (scenario, start) in enumerate(starts, self.first_seed)]
 
 
-STARTS_V1 = (
-    ("bloody-january", "KAZ"), ("four-nights-in-june", "KGZ"), ("forty-four-days", "ARM"),
-    ("five-days-in-august", "RUS"), ("who-renews", "UZB"), ("six-signatures", "TJK"),
-    ("bloody-january", "RUS"), ("four-nights-in-june", "UZB"), ("forty-four-days", "BLR"),
-    ("five-days-in-august", "KAZ"), ("who-renews", "KGZ"), ("six-signatures", "ARM"),
+STARTS = (
+    ("armenia-2021", "one-brigade", "ARM"), ("real-timeline", "bloody-january", "KAZ"), ("armenia-2020", "ceasefire", "ARM"),
+    ("siberia-convoy", "one-convoy", "SIB"), ("real-timeline", "four-nights-in-june", "KGZ"),
+    ("kazakhstan-2021", "two-presidents", "KAZ"), ("union-1996", "back-pay", "KAZ"), ("real-timeline", "forty-four-days", "ARM"),
+    ("russia-2020", "first-among-equals", "RUS"), ("russia-2021", "last-free-brigade", "RUS"),
+    ("real-timeline", "five-days-in-august", "RUS"), ("real-timeline", "who-renews", "UZB"),
 )  # fmt: skip
-SCENARIOS_V2 = ("armenia-2020", "kazakhstan-2021", "russia-2020")
-STARTS_V2 = (("ceasefire", "ARM"), ("two-presidents", "KAZ"), ("first-among-equals", "RUS"))
-SCENARIOS_V3 = ("armenia-2021", "siberia-convoy", "union-1996", "russia-2021")
-STARTS_V3 = (("one-brigade", "ARM"), ("one-convoy", "SIB"), ("back-pay", "KAZ"), ("last-free-brigade", "RUS"))
+SCENARIOS, SEATS = tuple(start[0] for start in STARTS), tuple(start[1:] for start in STARTS)
 SUITES = {
-    suite.name: suite
-    for suite in (
-        Suite("v1", "real-timeline", STARTS_V1, 20, 10_001),
-        Suite("quick-v1", "real-timeline", STARTS_V1, 1, 20_001),
-        Suite("v2", SCENARIOS_V2, STARTS_V2, 300 // len(STARTS_V2), 30_001),
-        Suite("quick-v2", SCENARIOS_V2, STARTS_V2, 12 // len(STARTS_V2), 40_001),
-        Suite("v3", SCENARIOS_V3, STARTS_V3, 300 // len(STARTS_V3), 50_001),
-        Suite("quick-v3", SCENARIOS_V3, STARTS_V3, 12 // len(STARTS_V3), 60_001),
-    )
+    suite.name: suite for suite in (Suite("v4", SCENARIOS, SEATS, 25, 70_001), Suite("quick-v4", SCENARIOS, SEATS, 1, 80_001))
 }
 """The suites share no seed, so an agent can be developed on a quick one and then measured on the full one."""
 

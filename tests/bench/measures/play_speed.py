@@ -11,8 +11,8 @@ from typing import Any
 
 from bench.measures.figure import Figure, scaled, table
 
+from sim.game import KINDS
 from sim.game.turns.baselines import RandomPlayer
-from sim.game.turns.questions import KINDS
 from sim.game.turns.table import Table
 from sim.seats.pages import MORE
 
@@ -65,13 +65,13 @@ def timed(play: Callable[[], str]) -> tuple[float, str]:
 
 def measure_play_speed(scale: float) -> dict[str, Figure]:
     """Time the same random games at a table and in the environment."""
-    from sim.seats import article4_v0  # PettingZoo does not install on every Python
+    from sim.seats import article4_v1  # PettingZoo does not install on every Python
 
     games, repeats, rows = scaled(4, scale), scaled(2, scale), []
     for mode, ask in MODES.items():
         steps, seconds = 0, [0.0, 0.0]
         for seed in range(1, games + 1):
-            env = article4_v0.env(seats=STARTS[(seed - 1) % len(STARTS)], ask=ask)
+            env = article4_v1.env(seats=STARTS[(seed - 1) % len(STARTS)], ask=ask)
             actions = record(env, seed)
             rounds = [[timed(partial(play, env, seed, actions)) for play in (headless, stepped)] for _ in range(repeats)]
             assert len({digest for one in rounds for _, digest in one}) == 1, "the two played different games"

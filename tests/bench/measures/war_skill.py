@@ -9,7 +9,7 @@ from bench.measures.chapters import STARTS
 from bench.measures.figure import Figure, number, scaled, table
 
 from sim.game import Table
-from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
+from sim.game.turns.questions import PASS, PLAN
 from sim.rules.orders.order import Order
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
@@ -77,7 +77,7 @@ def at_the_appeal(world, seed):
     """Return a game on the first morning of its war. Ministers have answered everything before it."""
     scenario = load(world).scenario
     seat, bookmark = (scenario.calendar.state, next(iter(scenario.bookmarks))) if scenario.calendar else ("TJK", "added-crisis")
-    at = Table.start(world, seat, bookmark, seed, WINDOW_KINDS)
+    at = Table.start(world, seat, bookmark, seed)
     while not any(move.id.endswith(APPEALS) for move in at.question.answers):
         at.play(PASS)
     return at

@@ -113,8 +113,8 @@ def test_commands_report_the_failure_of_a_save(failed, tmp_path, capsys, monkeyp
 
 
 def test_the_environment_truncates_every_seat_without_a_reward():
-    article4_v0 = pytest.importorskip("sim.seats.article4_v0")
-    env = article4_v0.env(world=WORLD, seats=(SEAT, "BRE"), bookmark=BOOKMARK, ask=ASK, initiatives=False, render_mode="ansi")
+    article4_v1 = pytest.importorskip("sim.seats.article4_v1")
+    env = article4_v1.env(world=WORLD, seats=(SEAT, "BRE"), bookmark=BOOKMARK, ask=ASK, initiatives=False, render_mode="ansi")
     env.reset(seed=1)
     ends = {}
     with pytest.warns(UserWarning, match="capacity.crises"):

@@ -153,7 +153,7 @@ def home(tmp_path, monkeypatch):
 
 
 def prepare_the_slow_commands(home, monkeypatch):
-    monkeypatch.setitem(SUITES, "quick-v1", Suite("short", "tutorial", (("first-quarter", "VAL"),), 1, 20_001))
+    monkeypatch.setitem(SUITES, "quick-v4", Suite("short", "tutorial", (("first-quarter", "VAL"),), 1, 20_001))
     monkeypatch.setattr(ResponseSubject, "weights", ResponseSubject.weights[:2])
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(b'{"do": "start"}\n{"do": "save"}\n')))
     (home / "now.yaml").write_text("format: 8\nextends: real-timeline\n", encoding="utf-8")

@@ -11,7 +11,7 @@ from collections import Counter
 import pytest
 from random_play import CHANCES, RandomPlayer, random_table
 
-from sim.game.turns.questions import KINDS
+from sim.game import KINDS
 from sim.game.turns.table import Table
 from sim.scenario.reader.discovery import shipped
 

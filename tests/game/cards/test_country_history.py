@@ -3,13 +3,14 @@
 import pytest
 from game.cards.written_cards import candidates
 
+from sim.game import KINDS
 from sim.game.cards.country_history import Past, past_of
 from sim.game.cards.dealing import wording
 from sim.game.cards.generic_cards import ASKED
 from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.game.turns.baselines import autopilot
-from sim.game.turns.questions import FIGHT, KINDS
+from sim.game.turns.questions import FIGHT
 from sim.game.turns.table import Table
 from sim.rules.orders.card_actions import KIND
 from sim.rules.vocab.cards import LEFT

@@ -5,9 +5,9 @@ import pytest
 
 from sim.game.storage.copies import copy_of
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
+from sim.game.turns.routine import is_worth_asking
 from sim.game.turns.search import Search
 from sim.game.turns.table import Table
-from sim.game.turns.votes import is_worth_asking
 from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended

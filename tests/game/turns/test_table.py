@@ -6,12 +6,13 @@ from datetime import date
 
 import pytest
 
+from sim.game import KINDS
 from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.turns.questions import KINDS, IllegalMove
+from sim.game.turns.questions import IllegalMove
+from sim.game.turns.routine import is_worth_asking
 from sim.game.turns.table import Table
-from sim.game.turns.votes import is_worth_asking
 from sim.rules.orders.order import Order
 from sim.rules.vocab import kinds
 

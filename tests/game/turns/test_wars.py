@@ -7,9 +7,10 @@ import pytest
 import yaml
 from calendar_game import ENEMIES, FIVE, FRIENDS
 
+from sim.game import KINDS
 from sim.game.core.standing_orders import TAKEN_OVER
 from sim.game.turns.baselines import planner
-from sim.game.turns.questions import KINDS, STAFF_KINDS, WAR_KINDS
+from sim.game.turns.questions import STAFF_KINDS, WAR_KINDS
 from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
 from sim.rules.orders.order import Order

@@ -114,7 +114,7 @@ def test_a_forecast_says_that_it_weighs_the_councils_answer():
 
 
 def test_a_numeric_player_pays_for_no_words_in_a_fight(monkeypatch):
-    environment = pytest.importorskip("sim.seats.article4_v0").raw_env(ask=("fight",))
+    environment = pytest.importorskip("sim.seats.article4_v1").raw_env(ask=("fight",))
     monkeypatch.setattr(battlefield, "read_theatre", None)
     environment.reset(seed=1)
     assert np.count_nonzero(environment.observe("KAZ")["action_mask"]) > 10

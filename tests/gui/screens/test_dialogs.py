@@ -10,7 +10,6 @@ from project.gate.cases import MULTI_FILE_SCENARIOS
 from sim.game.briefs.decisions import ASKS, decision_brief
 from sim.game.briefs.votes import vote_brief
 from sim.game.core.setup import start_of
-from sim.game.diplomacy.agenda import ASKED
 from sim.game.session import Game
 from sim.game.view.calendar import DECISIONS
 from sim.gui.app import App
@@ -85,7 +84,6 @@ def ids(world: str) -> frozenset[str]:
 
 def test_every_decision_that_a_government_owes_has_a_title_and_answers_in_words():
     assert {kinds.DECISION_KINDS[kind] for kind in (*ANSWERS, kinds.CHANGE_MEMBERSHIP)} | {"ratify"} == ASKS.keys()
-    assert {kind for kind, name in ASKED.items() if name} == ASKS.keys() - {"vote", "choose"}
 
 
 def unfit(world: str, words: list[str]) -> list[str]:

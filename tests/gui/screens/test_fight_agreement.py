@@ -1,6 +1,5 @@
 """The window and the text seat show the same fight and the same contingents, and the window forecasts neither while it draws."""
 
-import re
 import threading
 from datetime import date
 
@@ -11,7 +10,7 @@ from gui.stage import Stage
 from sim.game.briefs.war_reports import rounded
 from sim.game.forecasting.crisis_outcomes import Fight
 from sim.game.storage.copies import copy_of
-from sim.game.turns.questions import DECISION, FIGHT, PLAN
+from sim.game.turns.questions import DECISION, PLAN
 from sim.game.turns.table import Table
 from sim.gui.date_format import short_day
 from sim.gui.screens.flow.game_screen import GameScreen
@@ -44,8 +43,8 @@ def open_window(monkeypatch):
 
 def test_both_show_the_same_strengths(open_window):
     game, _, _ = before_the_vote(("KAZ",))
-    matter = Table(copy_of(game), ask=(FIGHT,)).question.matter
-    stage, fight = open_window(game, (PLAN,), play_screen), matter.facts["fight"]
+    matter = Table(copy_of(game), ask=(PLAN,)).question.matter
+    stage, fight = open_window(game, (PLAN,), play_screen), matter["war"]
     screen = stage.app.top
     stage.until(lambda: screen.is_at_rest, 60)
     screen.beat = len(screen.round.beats)
@@ -63,8 +62,7 @@ def test_both_show_the_same_contingents(open_window):
     stage.app.top.view.open("actions", "forces")
     stage.step(count=2)
     shown = " ".join(stage.ui.texts())
-    assert len(matter.facts["contingents"]) > 2
-    for one in matter.facts["contingents"]:
-        line = next(line for line in matter.text.splitlines() if line.startswith(f"{one['state']}: {one['troops']:,} troops"))
-        assert re.sub(r"\d{4}-\d\d-\d\d", lambda day: short_day(date.fromisoformat(day[0])), line.split(". ", 2)[2]) in shown
+    assert len(matter["contingents"]) > 2
+    for one in matter["contingents"]:
+        assert short_day(date.fromisoformat(one["arrives"])) in shown
         assert one["state"] == "RUS" or f"{stage.app.top.view.state_name(one['state'])}: {one['troops']:,} troops" in shown

@@ -7,8 +7,8 @@ from rules.bargaining.council_table import Council
 
 from sim.game.session import Game
 from sim.game.storage import restore, saves
+from sim.game.turns.routine import is_worth_asking
 from sim.game.turns.table import Table
-from sim.game.turns.votes import is_worth_asking
 from sim.rules.engine import quotes
 from sim.rules.orders.order import Order
 from sim.rules.orders.visits import read_visits

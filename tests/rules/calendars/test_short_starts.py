@@ -73,9 +73,9 @@ def test_idling_is_the_yardstick_of_a_deal():
 
 
 def test_the_environment_puts_the_same_six_questions():
-    from sim.seats import summits_v0
+    from sim.seats import summits_v1
 
-    env = summits_v0.raw_env("armenia-2021", "ARM", "one-brigade")
+    env = summits_v1.raw_env("armenia-2021", "ARM", "one-brigade")
     observation, _ = env.reset(seed=1)
     for step in range(6):
         assert env.observation_space.contains(observation)

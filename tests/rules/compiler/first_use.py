@@ -22,10 +22,11 @@ from random_play import EAGER
 from sim.cli import main
 from sim.experiments.calibration.crisis_target import ResponseSubject
 from sim.experiments.hindcast.questions import ALLIANCES, RECORD
+from sim.game import KINDS
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.storage.copies import copy_of
-from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS, VOTE
+from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, PASS, VOTE
 from sim.game.turns.table import Table
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.gui import app

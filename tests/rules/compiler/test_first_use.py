@@ -10,7 +10,8 @@ import pytest
 from rules.compiler.current import current_program
 
 from sim.cli.app import COMMANDS
-from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, KINDS, PASS
+from sim.game import KINDS
+from sim.game.turns.questions import ALLIANCE, CARD, DECISION, FIGHT, PASS
 from sim.gui.screens.flow.dialogs import DIALOGS
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screenshot import CARDS, PLACES

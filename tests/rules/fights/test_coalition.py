@@ -12,7 +12,6 @@ from rules.fights.test_own_help_told import printed, write
 from sim.game import Table
 from sim.game.battles.fight_day import read_fight
 from sim.game.core.setup import Setup
-from sim.game.turns.questions import WINDOW_KINDS
 from sim.game.watch.history import History
 from sim.gui.screens.watch.beats import FIGHTING, RENEWAL
 from sim.gui.screens.watch.programme import beats_of
@@ -105,7 +104,7 @@ def test_a_batch_reports_renewals_departures_and_the_length_of_the_war(long_war,
 
 
 def test_a_played_ally_votes_on_the_renewal_and_is_told_what_becomes_of_its_troops(long_war):
-    table = Table.start(long_war(), "RUS", "added-crisis", 1, WINDOW_KINDS)
+    table = Table.start(long_war(), "RUS", "added-crisis", 1)
     while (brief := table.question.briefs[0]).kicker != "The mandate ends":
         table.play(next(iter(brief.captions)))
     assert brief.title == "Do the allies stay in Tajikistan?"

@@ -108,14 +108,14 @@ def test_only_an_agent_that_opts_in_is_asked(unasked, decides, is_asked):
 @pytest.mark.parametrize("option", ["yes", "no"])
 def test_a_player_in_the_patrons_seat_decides(unasked, option, tmp_path):
     table = Table.start(unasked, "RUS", ask=("decision",))
-    while table.question.matter.facts.get("decision") != "own_help":
+    while table.question.matter.get("decision") != "own_help":
         table.play("pass")
     question = table.question
-    assert question.matter.text.startswith("Ukraine has invaded Belarus, which has not asked the CSTO for troops. Do you send")
+    assert question.wording.text.startswith("Ukraine has invaded Belarus, which has not asked the CSTO for troops. Do you send")
     assert [brief.ask for brief in question.briefs] == ["Do you send troops of your own?"]
     features = question_features(table.game, question, read_matter(table, question))
     assert features["decision_contribute"] == 1.0 and features.keys() <= {*QUESTION_FEATURES}
-    troops, table = question.matter.facts["troops"], Table.load(table.save(tmp_path / "asked.article4"))
+    troops, table = question.matter["troops"], Table.load(table.save(tmp_path / "asked.article4"))
     table.play(f"own_help:{option}")
     table.game.pass_time(AFTER.toordinal(), answers=False)
     sent = [round(event.value) for event in table.game.events if event.kind == "troops sent" and event.whom == "BLR"]

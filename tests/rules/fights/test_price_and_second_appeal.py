@@ -7,7 +7,7 @@ from rules.fights.test_course_of_wars import ask_for_troops, everybody_votes, fo
 from rules.fights.test_own_help_told import SILENCE, printed, write
 
 from sim.game import Table
-from sim.game.turns.questions import PASS, WINDOW_KINDS
+from sim.game.turns.questions import PASS
 from sim.model import AllianceModel, State
 from sim.rules.vocab import kinds
 from sim.scenario.build import build
@@ -135,10 +135,10 @@ def test_only_an_agent_that_opts_in_answers_a_price(unasked, decides, is_asked):
 def test_a_program_is_not_asked_the_price_and_the_windows_player_pays_what_is_stated(unasked):
     program = Table.start(unasked, "TJK", "added-crisis", 1, ("decision",))
     while program.question is not None:
-        assert program.question.matter.facts.get("decision") != "price"
+        assert program.question.matter.get("decision") != "price"
         program.play(PASS)
     assert any(event.kind == "price asked" for event in program.game.events)
-    table = Table.start(unasked, "TJK", "added-crisis", 1, WINDOW_KINDS)
+    table = Table.start(unasked, "TJK", "added-crisis", 1)
     while not (question := table.question).move("plan:pay"):
         table.play(question.move("asked-appeal:none") or question.answers[question.kind == "plan"])
     stated = question.briefs[0].captions["plan:pay"].price

@@ -2,7 +2,7 @@
 
     python tests/seats/benchmark/masking_leaks.py [--games 12]
 
-Plays the suite `quick-v1` with random answers, and reads every briefing, charter and question as a masked seat does. It counts
+Plays the suite `quick-v4` with random answers, and reads every briefing, charter and question as a masked seat does. It counts
 the replacements, and prints what could still be a name or a year, for a reader to judge: capitalised words that no text writes
 in lower case, ISO 3166 names of countries and regions in any case, and numbers from 1900 to 2099.
 """
@@ -36,7 +36,7 @@ def read(case: Case) -> list[tuple[str, str]]:
 
 
 def main(games: int) -> None:
-    views = [view for case in SUITES["quick-v1"].cases[:games] for view in read(case)]
+    views = [view for case in SUITES["quick-v4"].cases[:games] for view in read(case)]
     texts = "\n".join(text for text, _ in views)
     print(f"{len(views)} texts, {len(texts):,} characters, {len(REPLACEMENT.findall(texts)):,} replacements")
     left = REPLACEMENT.sub("#", "\n".join(part for view in views for part in view))

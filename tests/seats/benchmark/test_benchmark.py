@@ -25,7 +25,7 @@ from sim.seats.benchmark.summary import Estimate, standing
 
 pytestmark = pytest.mark.extended
 
-V1, QUICK = SUITES["v1"].cases, SUITES["quick-v1"].cases
+V1, QUICK = SUITES["v1"].cases, SUITES["quick-v4"].cases
 SHORT = Suite("short", "tutorial", (("first-quarter", "VAL"), ("first-quarter", "BRE")), 1, 20_001)
 AGENTS = """
 import os, time
@@ -71,7 +71,7 @@ def short_games(tmp_path_factory):
     folder = tmp_path_factory.mktemp("baselines")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr("sim.seats.benchmark.results.usable_folder", lambda _name: folder)
-        patch.setitem(SUITES, "quick-v1", SHORT)
+        patch.setitem(SUITES, "quick-v4", SHORT)
         yield
 
 
@@ -188,7 +188,7 @@ def test_a_failure_names_the_agent_seed_day_and_question(agents, tmp_path, name,
         (["no_such_module:play"], "ModuleNotFoundError"),
         (["{}:pases"], "did you mean passes?"),
         (["{}:NUMBER"], "an agent is a function or class"),
-        (["random", "--suite", "v9"], "the suites are v1, quick-v1, v2, quick-v2, v3, quick-v3"),
+        (["random", "--suite", "v9"], "the suites are v1, quick-v4, v2, quick-v2, v3, quick-v3"),
         (["random", "--against", "serch"], "cannot compare with serch: name one of"),
     ],
 )

@@ -3,7 +3,7 @@
 from typing import Any
 
 from sim.game.briefs.decisions import TITLES
-from sim.game.turns.fight_descriptions import ARRANGEMENTS
+from sim.game.turns.bargain_wording import ARRANGEMENTS
 from sim.game.view.cards import past_card_text
 from sim.game.view.finances import describe_finance_order
 from sim.gui.game_reader import GameQueries

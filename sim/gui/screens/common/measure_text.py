@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 
 from sim.game.cards.membership_feedback import feared_by
+from sim.game.turns.bargain_wording import action_numbers, describe_action
 from sim.game.turns.convoys import assignment_effects
-from sim.game.turns.council_descriptions import action_numbers, describe_action
 from sim.game.view.battlefield import end_title
 from sim.game.view.convoys import RESERVE
 from sim.game.view.council import Action

@@ -65,8 +65,7 @@ class PlayExits:
 
 
 def play_screen(app: "App", game: Game) -> PlayScreen:
-    """Return the screen on which a game is played. From now on, the game skips its routine."""
-    game.skips_routine = True
+    """Return the screen on which a game is played."""
     return PlayScreen(app, game, PlayExits(app))
 
 

@@ -8,6 +8,7 @@ import pkgutil
 from typing import Protocol
 
 from sim.game.session import Game
+from sim.game.turns.saved_schedule import restore_schedule
 from sim.gui.app import App, Screen
 from sim.gui.view_state import View
 
@@ -30,10 +31,11 @@ def map_screen(app: App, game: Game, is_over_scene: bool = False) -> RunningGame
 def game_screen(app: App, game: Game, is_loaded: bool = False) -> RunningGameScreen:
     """Create the council scene for a game with players, or else its map. The caller puts it on the screen stack.
 
-    A game that `is_loaded` is asked today whatever it may have been saved at, even if that is routine.
+    A game that `is_loaded` opens at the question at which it was saved.
     """
     if not game.seats.people:
         return map_screen(app, game)
     screen: RunningGameScreen = pkgutil.resolve_name(PLAY_SCREEN)(app, game)
-    screen.view.schedule.routine_until = game.day if is_loaded else 0
+    if is_loaded:
+        restore_schedule(screen.view.schedule, screen.view.schedule.ask)
     return screen

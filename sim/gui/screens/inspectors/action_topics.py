@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from typing import NamedTuple
 
+from sim.game.turns.bargain_wording import describe_offer, describe_visits
 from sim.game.turns.convoys import assignment_label, describe_fleet, line_status
-from sim.game.turns.council_descriptions import describe_offer, describe_visits
 from sim.game.turns.finance_moves import budget_lines, garrison_status
-from sim.game.turns.schedule import turn_of
+from sim.game.turns.memory import turn_of
 from sim.game.view.bargains import Offer
 from sim.game.view.convoys import RESERVE
 from sim.game.view.council import FREE, Action, Price

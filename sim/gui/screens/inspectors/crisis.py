@@ -1,7 +1,7 @@
 """The crisis panel: the parties, the intensity, the legal grounds for an appeal, and what was requested and granted."""
 
+from sim.game.turns.memory import turn_of
 from sim.game.turns.questions import PLAN, Turn
-from sim.game.turns.schedule import turn_of
 from sim.gui.i18n import translate, translate_term
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui

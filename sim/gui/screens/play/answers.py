@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from sim.game.briefs.records import Caption
 from sim.game.turns.questions import PASS
+from sim.game.turns.text import effect_texts, sentences
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.kit.theme import mix_colours
@@ -24,7 +25,7 @@ MOST_WORDS, MOST_EFFECT_WORDS = 156, 48
 
 
 class Tile(NamedTuple):
-    """An answer as it is shown: its move's id, its caption, and its full text with all figures."""
+    """An answer as it is shown: its move's id, its caption, and for a bargain its terms in full."""
 
     id: str
     caption: Caption
@@ -88,10 +89,9 @@ def _within(captions: Sequence[Caption], words: int) -> list[Caption]:
 def _tip_of(tile: Tile, key: int, dock: Box | None) -> Tip:
     """Return an answer's figures, with the effects for which its tile may have had no room. In a war, it has a `dock`."""
     caption = tile.caption
-    if not caption.figures:
-        return Tip(caption.title, str(key), note=f"{caption.note}\n{tile.details}".strip(), dock=dock)
-    note = " ".join((*(f"{effect.text}." for effect in caption.effects[1:] if dock is None), caption.note))
-    return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note.strip(), dock=dock)
+    effects = () if dock is not None or tile.details else effect_texts(caption.effects, caption.note)
+    note = sentences(*effects, caption.note, tile.details)
+    return Tip(caption.title, str(key), rows=[TipRow(*row) for row in caption.figures], note=note, dock=dock)
 
 
 def _draw_caption(ui: Ui, caption: Caption, box: Box, flag_of: Callable[[str], str], is_tight: bool) -> None:

@@ -11,7 +11,7 @@ from sim.game.briefs.records import Brief, Caption, Reading, Way
 from sim.game.briefs.war_plans import PlanWords
 from sim.game.briefs.wording import BANDS
 from sim.game.session import Game
-from sim.game.turns.briefing import bargain_captions
+from sim.game.turns.bargain_wording import bargain_captions
 from sim.game.turns.questions import VOTE, Move, Question
 from sim.game.view.situation import gauges_of
 from sim.gui.i18n import translate
@@ -79,7 +79,7 @@ def _bargains(question: Question) -> Sequence[Move]:
     if any(move.id.startswith("send:") for move in question.answers):  # they set the caveat
         return [move for move in moves if move.order and move.order.option not in CAVEATS]
     if question.kind == VOTE and moves:
-        sponsor = question.matter.facts["motion"]["target" if question.briefs[0].crisis else "proposer"]
+        sponsor = question.matter["motion"]["target" if question.briefs[0].crisis else "proposer"]
         if sponsor == question.seat:
             return [move for move in moves if not move.id.endswith("_for_no")]
         gain, captions = goal_effect(True, question.language), question.briefs[0].captions
@@ -90,8 +90,9 @@ def _bargains(question: Question) -> Sequence[Move]:
 
 def tiles_of(question: Question, captions: dict[str, Caption]) -> tuple[Tile, ...]:
     """Return the tiles for those of some captions whose moves are open."""
-    moves = {move.id: move for move in question.moves}
-    return tuple(Tile(id, caption, sentence_case(moves[id].text)) for id, caption in captions.items() if id in moves)
+    moves = {move.id: move for move in question.moves if move.id in captions}
+    terms = {id: sentence_case(move.text) for id, move in moves.items() if move not in question.answers and not move.ends_turn}
+    return tuple(Tile(id, caption, terms.get(id, "")) for id, caption in captions.items() if id in moves)
 
 
 def prompt_of(game: Game, question: Question, palette: str, headlines: str = "") -> Prompt:
@@ -108,9 +109,7 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
 
 def _offers_to_doubter(game: Game, question: Question, partners: frozenset[str]) -> tuple[Tile, ...]:
     """Return the two most useful offers to the member that is least likely to vote yes, if the seat's gauges price them."""
-    leanings = {
-        state: yes for state, yes in question.matter.facts["motion"]["yes"].items() if state in partners - {question.seat}
-    }
+    leanings = {state: yes for state, yes in question.matter["motion"]["yes"].items() if state in partners - {question.seat}}
     if not leanings or not gauges_of(game, question.seat):
         return ()
     offers = (one for one in bargains_with(question, min(leanings, key=leanings.__getitem__)) if one.id.startswith("offer:"))

@@ -70,7 +70,7 @@ class PlayScreen:
 
     def __init__(self, app: "App", game: Game, exits: Exits) -> None:
         self.app, self.exits, self.view, self.table = app, exits, View(app, game), PausingTable(game)
-        self.table.schedule, self.view.schedule.routine_until = self.view.schedule, 0
+        self.table.schedule = self.view.schedule
         self.scene, self._worker = CouncilScene(app.waits_for_queries), Worker("queries: play")
         self.round: Round | None = None
         self.beat, self.question = 0, QuestionView(self)

@@ -5,10 +5,10 @@ import pytest
 from sim.game.briefs.cards import card_briefs
 from sim.game.briefs.votes import bearing_of, split_measures, vote_brief
 from sim.game.session import Game
-from sim.game.turns.briefing import bargain_captions
+from sim.game.turns.bargain_wording import bargain_captions
 from sim.game.turns.questions import DECISION, PASS, VOTE
+from sim.game.turns.routine import is_grave
 from sim.game.turns.table import Table
-from sim.game.turns.votes import is_grave
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.watch.played import PlayedStory
@@ -81,7 +81,6 @@ def test_a_title_does_without_the_list_of_measures(language):
 
 def test_an_offer_that_is_left_unanswered_does_not_bind_a_ballot_cast_in_person():
     table = january("ARM", seed=718589245, ask=[DECISION, VOTE])
-    table.schedule.routine_until = 0
     game = table.game
     while (question := table.question).day.isoformat() < "2022-01-07":
         table.play("vote:abstain" if question.kind == VOTE else PASS)

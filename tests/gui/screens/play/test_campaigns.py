@@ -6,10 +6,12 @@ import pytest
 from gui.scene import assert_readable, blank_maps, seated, to_the_question  # noqa: F401
 from gui.stage import Stage
 
+from sim.game import KINDS
 from sim.game.cards.dealing import GAP_SELDOM, is_too_recent
-from sim.game.turns.questions import DECISION, PASS, VOTE, WINDOW_KINDS
+from sim.game.turns.kinds.plan import TurningPoint
+from sim.game.turns.questions import DECISION, PASS, VOTE
+from sim.game.turns.routine import is_grave, is_routine_offer
 from sim.game.turns.table import Table
-from sim.game.turns.votes import is_grave, is_routine_offer
 from sim.game.view.fights import Fights
 from sim.gui.screens.flow.ending_briefs import campaign_brief
 from sim.gui.screens.flow.featured_starts import CAMPAIGN_SEATS, start_in
@@ -40,7 +42,7 @@ def test_one_press_opens_the_campaign_that_its_button_names(world):
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     game = stage.app.top.game
     loaded = start_in(game.scenario, *CAMPAIGN_SEATS[world.id])
-    assert (start.mark, start.flag, start.warning) == (loaded.mark, loaded.flag, loaded.warning) and game.skips_routine
+    assert (start.mark, start.flag, start.warning) == (loaded.mark, loaded.flag, loaded.warning)
     assert world.campaign.endswith(f"{start.mark.day.year} to {date.fromordinal(game.last_day).year}")
     stage.app.close()
 
@@ -61,8 +63,6 @@ def test_a_generic_card_returns_only_after_ten_years_and_with_news(name, returns
     game = Table.start("real-timeline", "RUS", "six-signatures").game
     log = game.cabinet.card_log
     log.times[name], log.dealt[name] = 1, log.month - GAP_SELDOM + 1
-    assert not is_too_recent(game.cabinet, name), "programs keep their cards"
-    game.skips_routine = True
     assert is_too_recent(game.cabinet, name)
     log.dealt[name] -= 1
     assert is_too_recent(game.cabinet, name) != returns
@@ -72,7 +72,7 @@ def test_ministers_vote_on_words_and_refuse_promises_but_leave_troops_to_the_pla
     table = Table.start("real-timeline", "ARM", "bloody-january", 718589245, [DECISION, VOTE])
     game = table.game
     deal = table.schedule.decision_of(table.question.turn).subject
-    serial, rows, game.skips_routine = game.deal(deal).subject, game.space.world.proposals, True
+    serial, rows = game.deal(deal).subject, game.space.world.proposals
     promise = game.deal(deal)._replace(give="support")
     monkeypatch.setattr(game, "deal", lambda _: promise)
     for measure, is_asked in (("peacekeepers", True), ("material_aid", True), ("mission", False), ("statement", False)):
@@ -100,8 +100,8 @@ def test_a_what_if_is_not_played_without_its_war(tmp_path):
 @pytest.mark.parametrize("is_at_home", [True, False])
 def test_an_insurgency_abroad_is_not_fought_in_the_players_towns(tmp_path, is_at_home):
     crisis = f"kind: insurgency, aim: land, target: RUS, intensity: 0.6, treaty_territory: {str(is_at_home).lower()}"
-    table, played = what_if(tmp_path, crisis, "RUS", ask=WINDOW_KINDS, language="ru"), []
-    for fight in table.schedule.fights.of_players(("RUS",)) if table.question else ():
+    table, played = what_if(tmp_path, crisis, "RUS", ask=KINDS, language="ru"), []
+    for fight in TurningPoint.turns(table.schedule) if table.question else ():
         played += [table.schedule.wars.is_played(fight), table.schedule.wars.takes_orders(fight)]
         assert not Fights(table.game, "RUS").battlefield(fight.subject).theatre.sides[1].name.isascii()
         for theatre in (table.game.theatre(fight.subject), Fights(table.game, "RUS").battlefield(fight.subject).theatre):

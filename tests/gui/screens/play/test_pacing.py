@@ -7,7 +7,7 @@ from gui.stage import presses
 
 from sim.game.session import Game
 from sim.game.storage.saves import load, save
-from sim.game.turns.questions import PASS, PLAN, WAR_KINDS
+from sim.game.turns.questions import PASS, PLAN
 from sim.game.turns.table import Table
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.tutorial import begin
@@ -109,8 +109,7 @@ def test_what_a_player_opens_over_a_new_question_takes_clicks_at_once(key):
     stage.app.close()
 
 
-def test_programs_and_earlier_saves_are_still_asked_about_their_war(tmp_path, monkeypatch):
-    monkeypatch.setattr("sim.game.turns.schedule.has_choice", lambda *_: True)
+def test_programs_and_earlier_saves_are_still_asked_about_their_war(tmp_path):
     (game := begin()).notes["delegates_wars"] = True  # as 0.5.0 saved a short start
     save(game, file := tmp_path / "earlier.article4")
     stage, screen = seated(load(file), is_loaded=True)
@@ -119,7 +118,7 @@ def test_programs_and_earlier_saves_are_still_asked_about_their_war(tmp_path, mo
     stage.app.close()
     kinds = []
     Table.load(new).play_out(lambda table: kinds.append(table.question.kind) or PASS)
-    assert {*WAR_KINDS} <= {*kinds}
+    assert PLAN in kinds
 
 
 @pytest.mark.parametrize(("next_day", "arrives"), [(105, 2.0), (120, 0.5), (150, 0.5)])

@@ -13,7 +13,7 @@ from sim.game.briefs.war_reports import rounded
 from sim.game.core.setup import Setup
 from sim.game.review.calendar_review import CalendarReview
 from sim.game.session import Game
-from sim.game.turns.questions import DECISION, PASS, VOTE, WINDOW_KINDS
+from sim.game.turns.questions import DECISION, PASS, VOTE
 from sim.game.turns.table import Table
 from sim.game.view.council import Council
 from sim.game.watch.history import History
@@ -51,7 +51,7 @@ def invasion(tmp_path_factory: pytest.TempPathFactory) -> str:
 
 def after_appeal(world: str, seat: str, bookmark: str, seed: int, *overrides: str) -> Game:
     """Return a finished short start in which the player has asked for troops, and left all before that to ministers."""
-    table = Table.start(world, seat, bookmark, seed, WINDOW_KINDS, overrides=overrides)
+    table = Table.start(world, seat, bookmark, seed, overrides=overrides)
     while not table.question.move("appeal:rapid_reaction_force"):
         table.play(PASS)
     table.play("appeal:rapid_reaction_force")
@@ -77,9 +77,9 @@ def test_the_roll_call_of_a_second_appeal_recalls_the_first() -> None:
 
 
 def test_a_shorter_mandate_is_offered_with_the_troops_that_it_leaves(invasion: str) -> None:
-    table = Table.start(invasion, "RUS", ADDED_CRISIS, 1, WINDOW_KINDS)
+    table = Table.start(invasion, "RUS", ADDED_CRISIS, 1)
     cut = re.search(r"a smaller force \(about ([\d,]+) troops instead of ([\d,]+)\)", table.question.briefs[0].text)
-    assert cut and cut[0] in table.question.matter.text
+    assert cut and cut[0] in table.question.wording.text
     (motion,) = Council(table.game, "RUS").pending()
     assert f"{rounded(Council(table.game, 'RUS').task(motion).troops):,.0f}" == cut[2]
     table.play("asked-deal:yes")
@@ -88,7 +88,7 @@ def test_a_shorter_mandate_is_offered_with_the_troops_that_it_leaves(invasion: s
 
 
 def test_an_appellant_is_told_by_how_much_its_own_bargains_cut_the_force(invasion: str) -> None:
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1)
     table.play("asked-appeal:defence")
     while table.question.kind != VOTE:
         table.play(PASS)
@@ -115,15 +115,15 @@ def test_an_ending_says_if_the_front_halted_before_help_arrived(seed: int, has_h
 
 
 def test_a_vote_on_aid_warns_that_members_may_not_pay(invasion: str) -> None:
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624)
     table.play("asked-appeal:aid")
     while table.question.kind != VOTE:
         table.play(PASS)
-    assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.matter.text
+    assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.wording.text
 
 
 def test_an_appeal_shows_how_members_lean_and_why_aid_is_less_likely(invasion: str) -> None:
-    question = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624, WINDOW_KINDS).question
+    question = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624).question
     aid, defence = (question.briefs[0].captions[f"asked-appeal:{one}"] for one in ("aid", "defence"))
     assert "not pay" in aid.effects[1].text and "not pay" in question.move("asked-appeal:aid").text
     assert "not pay" not in str(defence.effects) and {"RUS", "KAZ"} <= {*defence.reading.stands} and aid.reading.stands
@@ -131,7 +131,7 @@ def test_an_appeal_shows_how_members_lean_and_why_aid_is_less_likely(invasion: s
 
 @pytest.mark.parametrize("seat", ["RUS", "KAZ"])
 def test_a_state_that_is_asked_for_troops_is_reminded_of_its_other_war(invasion: str, seat: str) -> None:
-    table = Table.start(invasion, seat, ADDED_CRISIS, 138152518, WINDOW_KINDS)
+    table = Table.start(invasion, seat, ADDED_CRISIS, 138152518)
     for answer in ("vote:yes", "send:all"):
         while not table.question.move(answer):
             table.play(PASS)
@@ -140,7 +140,7 @@ def test_a_state_that_is_asked_for_troops_is_reminded_of_its_other_war(invasion:
 
 
 def test_the_union_presidency_sits_with_the_unions_members() -> None:
-    table = Table.start("preserved-ussr", "UNI", "the-union-that-stayed", 1, WINDOW_KINDS)
+    table = Table.start("preserved-ussr", "UNI", "the-union-that-stayed", 1)
     seated = {seat.state for seat in prompt_of(table.game, table.question, "standard").pages[0].stage.seats}
     assert seated == {"UNI", "RUS", "BLR", "KAZ", "KGZ", "TJK", "UZB", "TKM", "AZE"}
 

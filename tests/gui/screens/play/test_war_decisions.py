@@ -7,7 +7,6 @@ from gui.screens.play.test_war_screen import invasion, to_plan  # noqa: F401
 
 from sim.game.battles.war_plans import UNCHANGED
 from sim.game.briefs.war_plans import PlanWords
-from sim.game.turns.questions import WINDOW_KINDS
 from sim.game.turns.table import Table
 from sim.gui.screens.play.prompts import war_prompt
 from sim.rules.vocab.calendar import NEVER
@@ -24,7 +23,7 @@ def wars(table, *preferred):
 
 
 def test_the_report_follows_the_orders_in_force_and_each_preview_its_answer():
-    table, reports = Table.start("armenia-2021", "ARM", "one-brigade", 30, WINDOW_KINDS), []
+    table, reports = Table.start("armenia-2021", "ARM", "one-brigade", 30), []
     table.schedule.wars.asks_every_turn = True
     for war in wars(table, "plan:guard"):
         (page,), wording = war_prompt(table.question, war, "standard", "").pages, PlanWords(war)
@@ -37,7 +36,7 @@ def test_the_report_follows_the_orders_in_force_and_each_preview_its_answer():
 
 @pytest.mark.parametrize("seed", [1, 6, 7])
 def test_answers_differ_and_a_race_is_for_a_town_that_may_fall_before_help_comes(seed):
-    for war in wars(Table.start("armenia-2021", "ARM", "one-brigade", seed, WINDOW_KINDS), "plan:guard"):
+    for war in wars(Table.start("armenia-2021", "ARM", "one-brigade", seed), "plan:guard"):
         brief, now = PlanWords(war).brief(), war.outlook(UNCHANGED)
         assert brief.text and len({caption.effects for caption in brief.captions.values()}) > 1
         for town in (town for town in war.fight.towns if PlanWords(war).field.location_name(town) in brief.ask):
@@ -45,7 +44,7 @@ def test_answers_differ_and_a_race_is_for_a_town_that_may_fall_before_help_comes
 
 
 def test_the_staff_asks_once_and_a_government_with_its_portrait_asks_the_rest(invasion):  # noqa: F811
-    table, asked = Table.start(invasion, "TJK", ADDED_CRISIS, 16, WINDOW_KINDS), {}
+    table, asked = Table.start(invasion, "TJK", ADDED_CRISIS, 16), {}
     while not table.question.move("asked-appeal:defence"):
         table.play("pass")
     table.play("asked-appeal:defence")
@@ -59,7 +58,7 @@ def test_the_staff_asks_once_and_a_government_with_its_portrait_asks_the_rest(in
 
 
 def test_ministers_give_an_answer_that_is_best_on_every_count_and_say_so(invasion):  # noqa: F811
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 100, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 100)
     assert all(war.point.kind != "appeal" for war in wars(table))
     ((_, day, _), (title, reason)), *_ = table.schedule.wars.taken.items()
     assert title == "Appeal again" and reason.startswith("Your ministers decide")

@@ -12,7 +12,7 @@ from sim.game.battles.war_plans import UNCHANGED
 from sim.game.briefs.war_plans import PlanWords
 from sim.game.core.setup import Setup
 from sim.game.session import Game
-from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
+from sim.game.turns.questions import PASS, PLAN
 from sim.game.turns.table import Table
 from sim.game.view.relief import Relief
 from sim.game.watch.history import History
@@ -40,7 +40,7 @@ def questions(table):
 
 
 def test_paying_a_tired_ally_makes_a_renewal_likelier_and_the_window_shows_who_wavers(invasion, monkeypatch):
-    tables = (Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS) for seed in range(1, 30))
+    tables = (Table.start(invasion, "TJK", ADDED_CRISIS, seed) for seed in range(1, 30))
     tired = (war for table in tables for war in questions(table) if war.tired_ally >= 0)
     war = next(war for war in tired if war.chance_of_renewal(war.plans[0]) > war.chance_of_renewal(war.plans[-1]) + 0.1)
     assert (war.plans[0].kind, war.plans[-1].kind) == ("pay", "wait")
@@ -58,7 +58,7 @@ def test_an_invaded_state_chooses_its_first_stand_and_hears_only_offers_that_it_
     declined = 0
     for seed in (17, 18):
         kinds = []
-        for war in questions(Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS)):
+        for war in questions(Table.start(invasion, "TJK", ADDED_CRISIS, seed)):
             kinds.append(war.point.kind)
             assert ("treaty" in PlanWords(war).report(UNCHANGED)) == any(plan.kind == "pay" for plan in war.plans)
             declined += war.call is not None and war.request is None
@@ -67,7 +67,7 @@ def test_an_invaded_state_chooses_its_first_stand_and_hears_only_offers_that_it_
 
 
 def test_ministers_decline_what_the_player_has_just_declined_twice(invasion):
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 1)
     while question := table.question:  # it never appeals, so the patron names a price at each lost town
         table.play(next(filter(question.move, ("asked-appeal:none", "plan:wait", "plan:hold", "plan:fall_back")), PASS))
     assert any("declined this twice" in reason for _, reason in table.schedule.wars.taken.values())
@@ -103,7 +103,7 @@ def test_an_ally_in_a_long_war_is_told_its_days_in_order_and_is_not_asked_the_sa
 
 
 def test_sending_more_troops_costs_no_trust(in_2023):
-    table = Table.start(in_2023, "RUS", ADDED_CRISIS, 103, WINDOW_KINDS)  # its own help, and a contingent on a second appeal
+    table = Table.start(in_2023, "RUS", ADDED_CRISIS, 103)  # its own help, and a contingent on a second appeal
     lost = []
     while len(lost) < 2:
         if table.question.move("send:all"):
@@ -114,7 +114,7 @@ def test_sending_more_troops_costs_no_trust(in_2023):
 
 
 def test_a_player_sees_the_date_and_range_of_a_wave_but_not_its_size(invasion):
-    tables = (Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS) for seed in range(1, 10))
+    tables = (Table.start(invasion, "TJK", ADDED_CRISIS, seed) for seed in range(1, 10))
     war = next(war for table in tables for war in questions(table) if war.point.kind == "wave")
     invader, wave = war.game.space.world.theatre_sides[war.battle.slot, words.CHALLENGER], war.fight.wave
     assert wave.fewest <= invader["called"] <= wave.most
@@ -124,7 +124,7 @@ def test_a_player_sees_the_date_and_range_of_a_wave_but_not_its_size(invasion):
 
 def test_a_long_war_is_judged_at_its_end_and_keeps_asking_seldom(invasion):
     for seed in count(1):
-        table = Table.start(invasion, "TJK", ADDED_CRISIS, seed, WINDOW_KINDS)
+        table = Table.start(invasion, "TJK", ADDED_CRISIS, seed)
         days = [war.game.day for war in questions(table)]
         if table.game.day > table.game.first_day + 150 or seed > 30:
             break

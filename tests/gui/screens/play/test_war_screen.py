@@ -8,13 +8,14 @@ import pytest
 from gui.scene import assert_readable, blank_maps, prompts, seated, skip_background_work, to_the_kind  # noqa: F401
 from gui.stage import Stage
 
+from sim.game import KINDS
 from sim.game.battles.balance import Balance
 from sim.game.battles.fight_day import Help
 from sim.game.briefs.dispatches import Dispatch, recap_of
 from sim.game.briefs.war_reports import balance_words, battle_words, rounded
 from sim.game.core.setup import Setup
 from sim.game.session import Game
-from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
+from sim.game.turns.questions import PASS, PLAN
 from sim.game.turns.table import Table
 from sim.game.watch.history import History
 from sim.game.watch.what_if import under_rule
@@ -246,22 +247,22 @@ def test_the_days_pass_by_themselves_between_two_questions(window):
 
 
 def test_the_general_staff_fights_as_if_nobody_had_been_asked(invasion):
-    asked, plain = (Table.start(invasion, "TJK", ADDED_CRISIS, 16, ask) for ask in (WINDOW_KINDS, WINDOW_KINDS[:-1]))
+    asked, plain = (Table.start(invasion, "TJK", ADDED_CRISIS, 16, ask) for ask in (KINDS, KINDS[:-1]))
     assert to_plan(asked) is not None
     asked.play(PASS)
     assert to_plan(asked) is to_plan(plain) is None and asked.game.space.digest() == plain.game.space.digest()
 
 
 def test_a_loaded_war_asks_what_the_saved_one_does(invasion, tmp_path):
-    table = Table.start(invasion, "TJK", ADDED_CRISIS, 2, WINDOW_KINDS)
+    table = Table.start(invasion, "TJK", ADDED_CRISIS, 2)
     while (question := to_plan(table)) is not None:
-        again = Table.load(table.save(tmp_path / "war.article4"), WINDOW_KINDS).question
+        again = Table.load(table.save(tmp_path / "war.article4")).question
         assert (again.day, again.briefs) == (question.day, question.briefs)
         table.play(question.answers[1].id)
 
 
 def test_a_price_is_what_the_next_morning_lacks():
-    table = Table.start("armenia-2021", "ARM", "one-brigade", 6, WINDOW_KINDS)
+    table = Table.start("armenia-2021", "ARM", "one-brigade", 6)
     while not to_plan(table).move("plan:reserves"):
         table.play(table.question.answers[1].id)
     price, offices = to_plan(table).briefs[0].captions["plan:reserves"].price, []
@@ -273,7 +274,7 @@ def test_a_price_is_what_the_next_morning_lacks():
 
 
 def test_a_rejected_offer_of_peace_is_reported_and_may_be_repeated():
-    table, asked = Table.start("armenia-2021", "ARM", "one-brigade", 7, WINDOW_KINDS), []
+    table, asked = Table.start("armenia-2021", "ARM", "one-brigade", 7), []
     while not table.question.move("appeal:rapid_reaction_force"):
         table.play(PASS)
     table.play("appeal:rapid_reaction_force")
@@ -291,7 +292,7 @@ def test_an_even_battle_between_unequal_numbers_is_explained():
 
 
 def test_a_second_shift_to_a_town_takes_nobody_out_of_it():
-    table, repeats = Table.start("armenia-2021", "ARM", "one-brigade", 3, WINDOW_KINDS), []
+    table, repeats = Table.start("armenia-2021", "ARM", "one-brigade", 3), []
     table.schedule.wars.asks_every_turn = True
     while not to_plan(table).move("plan:guard"):
         table.play(table.question.answers[1].id)

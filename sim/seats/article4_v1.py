@@ -1,4 +1,4 @@
-"""Version 0 of the PettingZoo environment: `from sim.seats import article4_v0`, then `article4_v0.env()`.
+"""Version 1 of the PettingZoo environment: `from sim.seats import article4_v1`, then `article4_v1.env()`.
 
 The version covers the actions, the observation and the reward. The rules of the game are those of the installed release.
 """
@@ -24,4 +24,4 @@ def env(**options: Any) -> pettingzoo.AECEnv:
 
 
 if hasattr(pettingzoo, "register"):  # older versions have no registry
-    pettingzoo.register("aec", "article4-v0", env)
+    pettingzoo.register("aec", "article4-v1", env)
