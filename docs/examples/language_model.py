@@ -34,7 +34,7 @@ class Player:
         """Return the id of the move that the model prefers."""
         facts = seen.facts
         moves = facts["moves"][1 : len(LETTERS) + 1]  # the first is "pass"
-        if facts["kind"] == "fight" or not moves:
+        if not moves:
             return "pass"
         if "cards" in facts:
             card = next(card for card in facts["cards"] if card["id"] == moves[0]["card"])

@@ -24,7 +24,10 @@ Policy = Callable[[Observation], np.ndarray]
 """Gives the probability of each action."""
 FIRST_TEST_SEED = 2_000_001
 POSITION = ("troops", "office", "independence")
-IN_SEAT, IN_MOVE = ([names.index(name) for name in POSITION] for names in (summits_v1.SEAT_FEATURES, summits_v1.MOVE_FEATURES))
+IN_SEAT = [summits_v1.SEAT_FEATURES.index(name) for name in POSITION]
+IN_MOVE = [summits_v1.MOVE_FEATURES.index(f"change_{name}") for name in POSITION]
+READ = [index for index, name in enumerate(summits_v1.MOVE_FEATURES) if name.startswith(("change_", "bill_", "offends"))]
+"""The columns that the actor reads. Every further one would need more games."""
 ROUNDS, STEP = 8, 0.6
 RIDGE = 10.0
 """Shrinks the weights as much as this many games in which the features had no effect."""
@@ -43,16 +46,19 @@ def play(env: Env, policy: Policy, seed: int) -> Episode:
     """Play one game."""
     observation, _ = env.reset(seed=seed)
     rng = np.random.default_rng(seed)
-    opening, differences = observation["seat"], np.zeros(len(summits_v1.MOVE_FEATURES))
+    opening, differences = summits_v1.split(observation["observation"])[0][IN_SEAT], np.zeros(len(READ))
+    closing = opening
     while True:
-        chances, seat, moves = policy(observation), observation["seat"], observation["moves"]
+        chances, (seat, _, moves) = policy(observation), summits_v1.split(observation["observation"])
         action = int(rng.choice(len(chances), p=chances))
-        differences += moves[action] - chances @ moves
+        if moves[:, IN_MOVE].any():
+            closing = seat[IN_SEAT] + moves[action, IN_MOVE]
+        differences += moves[action, READ] - chances @ moves[:, READ]
         observation, reward, terminated, truncated, info = env.step(action)
         if truncated:
             raise RuntimeError(f"the simulation failed with seed {seed}: {info['failure']}")
         if terminated:
-            return Episode(float(reward), opening, seat[IN_SEAT] + moves[action, IN_MOVE], differences)
+            return Episode(float(reward), opening, closing, differences)
 
 
 def regress(inputs: np.ndarray, targets: np.ndarray) -> np.ndarray:
@@ -63,26 +69,29 @@ def regress(inputs: np.ndarray, targets: np.ndarray) -> np.ndarray:
 
 
 def explore(weights: np.ndarray, seen: Observation) -> np.ndarray:
-    """Return the actor's probability of each action."""
-    return softmax(np.where(seen["action_mask"], seen["moves"] @ weights, -np.inf))
+    """Return the actor's probability of each action. It passes unless the question is a step of the calendar."""
+    moves = summits_v1.split(seen["observation"])[2]
+    is_open = moves[:, READ].any(axis=1) & moves[:, IN_MOVE].any()
+    is_open[0] = True
+    return softmax(np.where(is_open, moves[:, READ] @ weights, -np.inf))
 
 
 def learn(env: Env, count: int) -> Policy:
     """Train on `count` games, and return the greedy policy. The opening position is among the inputs to absorb noise."""
-    weights, history = np.zeros(len(summits_v1.MOVE_FEATURES)), []
+    weights, history = np.zeros(len(READ)), []
     for seeds in np.array_split(np.arange(1, count + 1), min(ROUNDS, count)):
         games = [play(env, partial(explore, weights), int(seed)) for seed in seeds]
         history += games
         critic = regress(np.array([game.closing for game in history]), np.array([game.score for game in history]))
         _, openings, closings, differences = map(np.array, zip(*games, strict=True))
         weights = weights + STEP * regress(np.hstack([differences, openings]), closings @ critic)[: len(weights)]
-    return lambda seen: np.eye(len(seen["moves"]))[np.argmax(explore(weights, seen))]
+    return lambda seen: np.eye(len(seen["action_mask"]))[np.argmax(explore(weights, seen))]
 
 
 def compare(training_games: int = 800, test_games: int = 200) -> tuple[np.ndarray, np.ndarray]:
     """Return the scores of the learner and of passing, on the same unseen seeds."""
-    env, seeds = summits_v1.env(), range(FIRST_TEST_SEED, FIRST_TEST_SEED + test_games)
-    policies = (learn(env, training_games), lambda seen: np.eye(len(seen["moves"]))[0])
+    env, seeds = summits_v1.env(ask=["decision"]), range(FIRST_TEST_SEED, FIRST_TEST_SEED + test_games)
+    policies = (learn(env, training_games), lambda seen: np.eye(len(seen["action_mask"]))[0])
     learner, passing = (np.array([play(env, policy, seed).score for seed in seeds]) for policy in policies)
     return learner, passing
 

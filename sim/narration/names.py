@@ -20,12 +20,6 @@ def date_text(day: int) -> str:
     return date.fromordinal(int(day)).isoformat()
 
 
-def format_short_date(day: date | int) -> str:
-    """Format a day as in "6 Jan 2022"."""
-    when = date.fromordinal(int(day)) if not isinstance(day, date) else day
-    return f"{when.day} {when:%b %Y}"
-
-
 def display_name(word: str) -> str:
     """Format an identifier for display by replacing underscores with spaces."""
     return word.replace("_", " ")

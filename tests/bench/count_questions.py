@@ -1,4 +1,4 @@
-"""Count the questions that the window asks in a campaign with random answers, with and without its routine.
+"""Count the questions that the window asks in a campaign with random answers.
 
 Usage: python tests/bench/count_questions.py [WORLD STATE BOOKMARK LENGTH]
 """
@@ -7,7 +7,7 @@ import random
 import sys
 from collections import Counter
 
-from sim.game.turns.questions import CARD, DECISION, HAND, STAFF_KINDS, VOTE
+from sim.game.turns.questions import CARD, DECISION, HAND, VOTE
 from sim.game.turns.table import Table
 from sim.rules.orders.prices import open_motion_index
 from sim.rules.vocab import kinds
@@ -15,11 +15,11 @@ from sim.rules.vocab import kinds
 SEEDS = range(1, 6)
 
 
-def count_questions(world: str, seat: str, bookmark: str, length: str, seed: int, skips_routine: bool) -> Counter[str]:
+def count_questions(world: str, seat: str, bookmark: str, length: str, seed: int) -> Counter[str]:
     """Play one game, in which ministers decide on membership, and return its questions by kind, and its years."""
-    table = Table.start(world, seat, bookmark, seed, STAFF_KINDS, length=length)
+    table = Table.start(world, seat, bookmark, seed, (HAND, CARD, DECISION, VOTE), length=length)
     game, dice, counts, years = table.game, random.Random(seed), Counter[str](), set()
-    table.schedule.routine_until, game.skips_routine, first = 0, skips_routine, game.today.year
+    first = game.today.year
     while (question := table.question) is not None:
         kind = table.schedule.decision_of(question.turn).kind if question.kind == DECISION else question.kind
         moves = [move for move in question.answers[1:] if move.category != "membership" and kind != "renew"]
@@ -38,6 +38,5 @@ def count_questions(world: str, seat: str, bookmark: str, length: str, seed: int
 
 if __name__ == "__main__":
     start = sys.argv[1:] or ("real-timeline", "RUS", "six-signatures", "campaign")
-    for skips in (False, True):
-        total = sum((count_questions(*start, seed, skips) for seed in SEEDS), Counter())
-        print(f"skips_routine={skips}:", ", ".join(f"{name} {total[name] / len(SEEDS):.1f}" for name in sorted(total)))
+    total = sum((count_questions(*start, seed) for seed in SEEDS), Counter())
+    print(", ".join(f"{name} {total[name] / len(SEEDS):.1f}" for name in sorted(total)))

@@ -97,7 +97,7 @@ GROUPS = {
     "war-skill": Group("war_skill:measure_war_skill", {"war-skill": BALANCE}),
     "council-in-war": Group("council_in_war:measure_council_in_war", {"council-in-war": VALIDATION}),
     "war-questions": Group("war_questions:measure_war_questions", {"war-questions": BALANCE}),
-    "ladder-v3": Group("skill:measure_third_ladder", {"ladder-v3": "docs/programs.md"}),
+    "ladder": Group("skill:measure_ladder", {"ladder": "docs/programs.md"}),
     "speed": Group(
         "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": PERFORMANCE}, is_timed=True
     ),

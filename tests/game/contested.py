@@ -34,7 +34,7 @@ def is_ruling(game, question):
 
 
 def is_standoff(game, question):
-    return question.kind == "fight" and game.theatre(question.turn.subject).standoff is not None
+    return question.kind == "plan" and game.theatre(question.turn.subject).standoff is not None
 
 
 def is_reaction(game, question):

@@ -4,9 +4,8 @@ import pytest
 
 from sim.game import KINDS, Table
 from sim.game.core.standing_orders import HANDED_OVER
-from sim.game.turns.fight_descriptions import describe_positions
+from sim.game.turns.kinds.plan import war_facts
 from sim.game.turns.questions import PASS
-from sim.game.view.fights import Fights
 from sim.game.view.relief import Relief
 from sim.narration.positions.reasons import DEEDS
 from sim.rules.orders.order import Order
@@ -57,9 +56,9 @@ def test_the_attacker_gains_what_the_defender_loses_and_flight_saves_no_army(inv
 
 
 def test_an_order_costs_the_office_that_it_states():
-    table = Table.start("siberia-convoy", "SIB", "one-convoy", 1, ("decision", "vote", "fight"))
-    while not (table.question.kind == "fight" and table.question.facts["calendar"]["stage"] == "crisis"):
-        table.play(PASS)
+    table = Table.start("siberia-convoy", "SIB", "one-convoy", 1, ("decision", "vote", "plan"))
+    while not table.question.move("plan:reserves"):
+        table.play(table.question.answers[table.question.kind == "plan"])
 
     def office_after(id):
         game = (copy := table.clone()).game
@@ -67,10 +66,10 @@ def test_an_order_costs_the_office_that_it_states():
         game.pass_time(game.day + 1, answers=False)
         return game.space.world.outcomes["office"][game.names.state("SIB")]
 
-    before, kinds = office_after(PASS), {move.order.option: move for move in table.question.answers[1:]}
-    assert "office" in kinds["reinforce"].text and "morale" in kinds["talks"].text
-    for move in kinds.values():
-        assert before - office_after(move.id) == pytest.approx(move.facts.get("office", 0.0), abs=0.06), move.id
+    before, reserves = office_after(PASS), table.question.move("plan:reserves")
+    assert f"Office \N{MINUS SIGN}{reserves.facts['bill']['office']:.0f}" in reserves.text
+    for move in table.question.answers[1:]:
+        assert before - office_after(move.id) == pytest.approx(move.facts["bill"]["office"], abs=0.06), move.id
 
 
 def at_the_request(table):
@@ -144,8 +143,8 @@ def test_an_ally_guards_the_rear_until_it_gives_another_order(invasion):
 
 def test_a_program_is_told_which_units_are_still_on_their_way(invasion):
     table, serial, _ = after_sending(invasion, ["KAZ"])
-    text = describe_positions(Fights(table.game, "KAZ").battlefield(serial)).text
-    assert next(line for line in text.splitlines() if "(Kazakhstan)" in line).endswith("still on their way.")
+    units = war_facts(table.game, "KAZ", serial, "orders")["war"]["units"]
+    assert [unit["has_arrived"] for unit in units if unit["owner"] == "KAZ"] == [False]
 
 
 def test_recalls_in_one_turn_leave_the_last_troops(invasion):
@@ -155,7 +154,7 @@ def test_recalls_in_one_turn_leave_the_last_troops(invasion):
     assert accepted == [None, None] and "last troops" in last.text
 
 
-@pytest.mark.parametrize("ask", [KINDS, KINDS])
+@pytest.mark.parametrize("ask", [KINDS, KINDS[:-1]])
 def test_a_what_if_ends_with_its_war(invasion, ask):
     table = invasion("RUS", ask)
     while table.question and theatre_of(table.game.space, table.game.space.world.main_fight["crisis"].item(0)) >= 0:

@@ -162,6 +162,8 @@ def saves_checks(facts):
         from sim.game.turns.table import Table
 
         table = Table.load(path)
+        if was["question"] and was["question"]["kind"] in ("fight", "reserves", "terms"):  # a plan has replaced these kinds
+            was = was | {"question": was["question"] | {"kind": "plan", "answers": {}}}
         lost = missing(was, json.loads(json.dumps(reading.table_facts(table))))
         if position := facts.get("positions", {}).get(path):
             lost += missing(position, json.loads(json.dumps(reading.position_facts(table))))

@@ -100,7 +100,7 @@ def vocabulary():
     from sim.benchmark import SUITES
     from sim.game import KINDS
     from sim.scenario.bytecode.expression_functions import FUNCTIONS
-    from sim.seats import article4_v1, mcp_server, summits_v1
+    from sim.seats import article4_v1, mcp_server
 
     schema = json.loads(cli("show", "schema")[1])
     found = {name: list(getattr(model, name)) for name in ("EVENT_KINDS", "DECISION_KINDS", "CRISIS_KINDS", "MATTERS")}
@@ -112,8 +112,6 @@ def vocabulary():
         found[f"arguments of the MCP tool {tool.name}"] = ["(the tool itself)", *tool.input_schema.get("properties", ())]
     for name in ("SEAT_FEATURES", "QUESTION_FEATURES", "MOVE_FEATURES"):  # a trained policy depends on their positions
         found[f"article4_v1.{name}"] = {word: place for place, word in enumerate(getattr(article4_v1, name))}
-    for name in ("SEAT_FEATURES", "MOVE_FEATURES"):
-        found[f"summits_v1.{name}"] = {word: place for place, word in enumerate(getattr(summits_v1, name))}
     for name, suite in SUITES.items():
         found[f"games of the suite {name}"] = {case.key: place for place, case in enumerate(suite.cases)}
     return found

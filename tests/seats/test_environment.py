@@ -10,7 +10,7 @@ import pytest
 
 from sim.game import KINDS
 from sim.game.storage import saves
-from sim.game.turns.council_descriptions import motion_numbers
+from sim.game.turns.kinds.vote import motion_numbers
 from sim.game.turns.questions import IllegalMove
 from sim.game.view.council import Council
 from sim.rules.orders.edits import Refusal

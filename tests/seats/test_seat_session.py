@@ -105,7 +105,7 @@ def test_every_character_that_a_seat_is_given_is_counted():
 
 
 def test_without_numbers_no_effect_or_chance_is_shown():
-    session, kinds_seen = SeatSession(january(ask=(*NO_FIGHTS, "fight")), numbers=False), set()
+    session, kinds_seen = SeatSession(january(ask=(*NO_FIGHTS, "plan")), numbers=False), set()
     for move in (APPEAL, "the-order:hold", "pass", "pass", "pass", "pass"):
         views = [session.view(), *(session.explain(serial) for serial in session.game.motions())]
         for view in views:
@@ -114,7 +114,7 @@ def test_without_numbers_no_effect_or_chance_is_shown():
             assert not keys_in(view.facts) & {*FORECASTS, "motives"}
         kinds_seen.add(views[0].facts["kind"])
         assert session.play(move).is_legal
-    assert kinds_seen == {"hand", "fight", "card", "vote"}
+    assert kinds_seen == {"hand", "plan", "card", "vote"}
 
 
 def test_a_masked_seat_reads_no_name_and_plays_masked_ids():

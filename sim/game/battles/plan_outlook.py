@@ -7,7 +7,7 @@ import numpy as np
 from sim.game.battles.fight_day import FightDay
 from sim.game.forecasting.crisis_outcomes import Rollouts
 from sim.rules.fights.losses import KILLED
-from sim.rules.fights.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, REACHED, RELIEVED, SEEN
+from sim.rules.fights.order_preview import DEEPEST, FELL, GUESTS_LOST, LEFT, RELIEVED, SEEN
 from sim.rules.vocab import theatre as words
 
 NOTICED, NOTICED_GROUND, NOTICED_DEATHS, FEW_DEATHS = 0.05, 0.03, 0.15, 10.0
@@ -20,7 +20,7 @@ class PlanOutlook:
 
     Attributes:
         falls, stays_lost: For each place, the chance that the challenger holds it within `horizon` days, and at the end.
-        reached_in, falls_in: For each place, the days until the challenger stands before it, and until it holds it.
+        falls_in: For each place, the days until the challenger holds it.
         relieved_in: The days until half of the allied troops stand at their posts.
         deepest: For each sector, the median of the challenger's furthest advance.
         whole, ousted, settled: The chances that the holder loses neither land nor power, that its leader falls, and that the
@@ -37,7 +37,7 @@ class PlanOutlook:
         seen, self.rollouts = found.seen, found
         columns = dict(zip(SEEN, seen.T, strict=True))
         medians = np.quantile(seen, 0.5, axis=0, method="higher")
-        self.reached_in, self.falls_in = (medians[at : at + words.PLACES].astype(int).tolist() for at in (REACHED, FELL))
+        self.falls_in = medians[FELL : FELL + words.PLACES].astype(int).tolist()
         self.relieved_in, self.deepest = int(medians[RELIEVED]), tuple(medians[DEEPEST : DEEPEST + words.PLACES].tolist())
         is_left_lost = seen[:, LEFT : LEFT + words.PLACES] == words.LOST
         self.falls = (

@@ -197,7 +197,7 @@ class WarPlans:
             battle, space = self.battle, self.battle.with_orders(plan.orders)
             if self._is_offered and self.fight.sides["is_led"][1 - battle.side]:  # forecasts hide a player's other orders
                 space.world.theatres["offer"][battle.slot] |= 2 >> battle.side
-            found = battle.fight._replace(space=space, offers=0, is_spare=True).simulate()
+            found = battle.fight._replace(space=space, is_spare=True).simulate()
             units = battle.space.world.formations[battle.slot]
             guests = () if battle.is_party else range(words.FIRST[2], words.FIRST[3])  # with bases, which take no orders
             lost = {row: units["lost"][row] for row in guests if units["owner"][row] == battle.place}

@@ -2,7 +2,7 @@
 
 A forecast rolls the theatre out with seeds that depend only on the game, the day and the crisis. Forecasts of one day therefore
 differ only by what they assume, and can be compared rollout by rollout. None knows a recorded end or the enemy's true plan.
-Votes and a patron's decisions that are still open are sampled, and offers of talks that stand are repeated.
+Votes and a patron's decisions that are still open are sampled.
 """
 
 from collections.abc import Callable
@@ -11,7 +11,6 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.game.core.protocols import Played
-from sim.game.core.standing_orders import standing_offers
 from sim.game.forecasting.hidden_information import fork_rng_key, fork_without_script, seeds_of
 from sim.rules.compiler import call
 from sim.rules.engine.council_days import FREE, LONGEST, REFUSED, answer_ahead, force_to_renew, renew_ahead
@@ -99,8 +98,6 @@ class Fight(NamedTuple):
     """0 for the holder, 1 for the challenger."""
     first: int
     """The first of the consecutive seeds."""
-    offers: int = 0
-    """A bit for each side whose offer of talks stands."""
     is_spare: bool = False
     """Whether `space` serves for one forecast only, which may then overwrite it."""
 
@@ -127,7 +124,7 @@ class Fight(NamedTuple):
                     rows["serial"][row] = 0
             troops = space.world.formations[slot]  # a planned march would decide what is in reach when a rollout plans again
             troops["place"] = np.where(troops["side"] == 1 - side, troops["stood"], troops["place"])
-        return cls(space, setting, serial, side, first, standing_offers(game, serial))
+        return cls(space, setting, serial, side, first)
 
     def given(self, verdict: int) -> Rollouts:
         """Return rollouts in which the council gives a verdict on troops (`sim.rules.engine.council_days`).
@@ -192,7 +189,7 @@ class Fight(NamedTuple):
             if 0 < world.theatres["reacts_on"][slot] < NEVER:
                 found.reactions[rows] = world.theatres["withdraws"][slot], world.theatres["presses"][slot]
             look_ahead(
-                world, self.setting, slot, self.side, first + rows.start, longest, STILL_HIDDEN, self.offers, joining,
+                world, self.setting, slot, self.side, first + rows.start, longest, STILL_HIDDEN, joining,
                 found.seen[rows],
             )  # fmt: skip
             if observe is not None:

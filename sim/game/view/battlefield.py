@@ -5,8 +5,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from sim.game.battles.battle import MATTERS, battle_of, commands_today
-from sim.game.battles.outlook import Outlook
+from sim.game.battles.battle import battle_of
 from sim.game.forecasting.hidden_information import troops_before_turn
 from sim.game.readings import read_theatre
 from sim.game.session import Game
@@ -17,17 +16,11 @@ from sim.narration.outcomes import outcome_label
 from sim.narration.theatres import TheatreView
 from sim.rules.compiler import call
 from sim.rules.fights.prospects import SPENT
-from sim.rules.orders.order import Order
-from sim.rules.orders.troop_orders import free_orders
-from sim.rules.vocab import deals, kinds, law
 from sim.rules.vocab import theatre as words
-from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.units import standing_force
 from sim.utils.language.messages import Message, join_messages
 from sim.utils.language.translation import translate
 
-RARE = 0.02
-"""The chance below which an outcome is not listed."""
 UNIT_NAMES = {
     words.PROTEST: (Message("Police"), Message("Interior troops"), Message("Special police")),
     words.CLASH: (Message("Border guards"), Message("Mobile group"), Message("Reserve company")),
@@ -81,9 +74,8 @@ class Battlefield:
     """One position of a fight. It holds copies, so it does not change when the game moves on.
 
     Attributes:
-        battle: Checks and weighs orders. Its world state is not for display, because it has the enemy's plans.
+        battle: Checks orders. Its world state is not for display, because it has the enemy's plans.
         target: The location that the enemy is reported to attack next, or -1.
-        given: The commands that the seat's player has given today. They take effect when the turn begins.
     """
 
     def __init__(self, game: Game, serial: int, seat: str) -> None:
@@ -94,8 +86,6 @@ class Battlefield:
         self._troops = game.space.world.formations[battle.slot].copy()
         self.is_challenger, self.target = battle.side == words.CHALLENGER, battle.threatened
         self.dead = float(self._theatre["dead"] + self._theatre["civilians"])
-        self.free_orders = max(0, free_orders(game.space, battle.slot, battle.place))
-        self.given = commands_today(game, serial, seat, "person")
 
     @cached_property
     def locations(self) -> dict[int, Location]:
@@ -146,36 +136,6 @@ class Battlefield:
         return sum(unit.men for unit in self.units if not unit.arrives), sum(one.enemies for one in self.locations.values())
 
     @property
-    def is_help_coming(self) -> bool:
-        """Whether a force of an alliance is on its way."""
-        forces = self._world.deployments
-        is_coming = (forces["crisis"] == self.battle.serial) & np.isin(forces["stage"], (kinds.MOBILISING, kinds.MOVING))
-        return bool((is_coming & (forces["organisation"] >= 0)).any())
-
-    @property
-    def summary(self) -> Message:
-        """Who fights whom, with what troops, and the dead so far."""
-        own, enemy = self.strengths
-        sentence = Message("Against you: {}, with about {:,.0f} troops. Your side has {:,.0f}. Dead so far: {:,.0f}.")
-        if self.faces_crowd:
-            sentence = Message("Against you: {}, about {:,.0f} people. Your side has {:,.0f}. Dead so far: {:,.0f}.")
-        sentences = [sentence.fill(self.theatre.sides[1 - self.battle.side].name, round(enemy, -1), round(own, -1), self.dead)]
-        ours, theirs = (round(men, -1) for men in self.joining)
-        sentences += [self.morale]
-        sentences += [Message("{:,.0f} more are joining you.", ours)] if ours else []
-        sentences += [Message("{:,.0f} are joining the enemy.", theirs)] if theirs else []
-        return join_messages(" ", sentences + ([Message("Alliance troops are on their way.")] if self.is_help_coming else []))
-
-    @property
-    def plan(self) -> str:
-        """The plan that the defenders of a front follow. It is empty for their enemy, and before the first day of fighting."""
-        if not self._theatre["is_front"] or self.is_challenger or not self._theatre["turn"]:
-            return ""
-        if self._theatre["rally"] < 0:
-            return Message("The army fights forward.")
-        return Message("The army falls back on {}.", self.location_name(int(self._theatre["rally"])))
-
-    @property
     def faces_crowd(self) -> bool:
         """Whether the seat's enemy is a crowd, whose people are no troops."""
         return bool(self._theatre["aim"] == words.PROTEST) and not self.is_challenger
@@ -207,28 +167,6 @@ class Battlefield:
         return sentence_case(self.battle.names.text("units", int(largest[rank])).partition(",")[0])
 
     @property
-    def is_ruled_out(self) -> bool:
-        """Whether a council has rejected the ruling that troops for this crisis need."""
-        crises = self._world.crises
-        return bool(((crises["serial"] == self.battle.serial) & (crises["ruling"] == law.REJECTED)).any())
-
-    @property
-    def assumption(self) -> str:
-        """What an outlook assumes while a council or its patron has yet to answer; otherwise empty."""
-        world, serial = self._world, self.battle.serial
-        motions = world.proposals[(world.proposals["crisis"] == serial) & (world.proposals["stage"] == kinds.PROPOSAL_OPEN)]
-        forces = world.deployments[(world.deployments["crisis"] == serial) & (world.deployments["serial"] > 0)]
-        decisions = world.decisions[(world.decisions["subject"] == serial) & (world.decisions["serial"] > 0)]
-        if kinds.OWN_HELP in decisions["kind"]:
-            return Message("The leading power has yet to decide on its own help; this forecast allows for either answer.")
-        if deals.RENEWAL in motions["business"]:
-            return Message("The council has yet to renew the mandate; this forecast allows for either answer.")
-        is_awaited = len(motions) > 0 or (self._theatre["reacts_on"] == NEVER and kinds.MOBILISING not in forces["stage"])
-        if is_awaited and self.is_ruled_out:
-            return Message("The council may yet grant lesser help; this forecast allows for it.")
-        return Message("The council has yet to answer; this forecast allows for any answer.") if is_awaited else ""
-
-    @property
     def morale(self) -> Message:
         """The morale of the seat's side with its largest cause, and the enemy's as far as it shows."""
         own, enemy = (self._world.theatre_sides[self.battle.slot, side] for side in (self.battle.side, 1 - self.battle.side))
@@ -243,10 +181,6 @@ class Battlefield:
             sentence = join_messages(" ", (sentence, Message("Even a larger army breaks without morale.")))
         return join_messages(" ", (sentence, ENEMY_MORALE[min(2, int(3.0 * enemy["will"]))]))
 
-    def end_title(self, outlook: Outlook, end: str) -> str:
-        """Return the title of an outcome as an outlook expects it to come about."""
-        return end_title(self.theatre, end, self.is_challenger, outlook.fates_under(end), self.battle.names.language)
-
 
 def end_title(theatre: TheatreView, end: str, is_challenger: bool, fates: tuple[str, ...], language: str) -> str:
     """Return an outcome's title for one side. It names the most valuable location with a fitting fate, or of all for ()."""
@@ -257,14 +191,3 @@ def end_title(theatre: TheatreView, end: str, is_challenger: bool, fates: tuple[
     if not places:
         return translate(NAMED[end][1], language)
     return sentence_case(translate(title, language, place=max(places, key=lambda place: place.worth).name))
-
-
-def likely_ends(*outlooks: Outlook) -> list[str]:
-    """Return the outcomes that are not rare in some of the outlooks, likeliest first by the first of them."""
-    ends = [end for end in words.OUTCOMES if max(outlook.ends[end].value for outlook in outlooks) >= RARE]
-    return sorted(ends, key=lambda end: -outlooks[0].ends[end].value)
-
-
-def advised_order(best: tuple[Order | None, float] | None) -> Order | None:
-    """Return the order of `Battle.best` if its gain is worth the player's attention."""
-    return best[0] if best is not None and best[1] >= MATTERS else None

@@ -25,7 +25,6 @@ from sim.rules.vocab import calendars, kinds
 from sim.rules.vocab.events import EVENTS
 from sim.rules.world.buffer import StateBuffer
 from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
-from sim.utils.language.messages import Message
 from sim.utils.language.translation import translate
 
 DECISIONS = ("visit", "call", "summit", "phone")
@@ -139,17 +138,6 @@ class Calendar(Subject):
         """Return the plot that will succeed at the next summit unless the motion against it passes, or None."""
         motion = self.game.space.world.calendar["plot"].item(0)
         return [*self.entry.motions.values()][motion].plot if motion >= 0 else None
-
-    def why_not_abroad(self) -> str:
-        """Say why a visit cannot go to the outside power. Return "" if it can, or if the calendar has none."""
-        world, outsider = self.game.space.world, self.game.setting.calendar_plan["outsider"].item(0)
-        if outsider >= 0 and not world.states["present"][outsider]:
-            return Message("There is no such state today.")
-        if not world.calendar["has_flown"].item(0):
-            return ""
-        if sum(step.kind == "summit" and not step.is_past for step in self.steps()) > 1:
-            return Message("You have been there. The next invitation comes after the summit.")
-        return Message("You have been there. No other invitation comes before the crisis.")
 
     def phone_bill(self, state: str) -> BillEntry:
         """Return what telephoning a member costs now, which is nothing for a friend."""

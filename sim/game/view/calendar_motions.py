@@ -2,7 +2,7 @@
 
 from sim.game.view.calendar import Calendar
 from sim.game.view.calendar_cards import Shifts, describe_shifts
-from sim.scenario.models.calendars import PlotEntry, SummitMotionEntry
+from sim.scenario.models.calendars import SummitMotionEntry
 from sim.utils.language.translation import translate
 
 
@@ -25,10 +25,3 @@ def describe_motion(seen: Calendar, motion: SummitMotionEntry) -> str:
         more = round(100 * motion.strengthens_phone)
         parts.append(translate("Calls in the last night win {n}\u00a0% more", language, n=more))
     return " · ".join(filter(None, parts))
-
-
-def describe_targets(seen: Calendar, plot: PlotEntry) -> str:
-    """Say whom a plot will cool, and what prevents that."""
-    names = seen.game.names
-    states = ", ".join(names.text("states", names.state(state)) for state in plot.targets)
-    return translate("Unless the summit stops it, it will cool: {states}.", names.language, states=states)

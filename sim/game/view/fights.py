@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from datetime import date
 
-import numpy as np
-
 from sim.game.core.forks import fork_with_orders
 from sim.game.diplomacy import contingents
 from sim.game.diplomacy.available_orders import FREE, Action, answer_order
@@ -36,14 +34,6 @@ class Fights(Subject):
     def battlefield(self, crisis: int) -> Battlefield:
         """Return a fight in which the seat has a part. Raises ValueError for any other."""
         return Battlefield(self.game, crisis, str(self.seat))
-
-    @cached_until_change
-    def legal_orders(self, crisis: int) -> dict[Order, int]:
-        """Return the commands that the seat can give and pay for in a fight, each with its price in influence."""
-        field, cabinet = self.battlefield(crisis), self.game.cabinets.get(str(self.seat))
-        battle, orders = field.battle, field.battle.choices()
-        influence = np.inf if cabinet is None else max(0, cabinet.funds.whole_points)
-        return {order: price for order in orders if order not in field.given and (price := battle.price((order,))) <= influence}
 
     def relief(self, crisis: int) -> Relief:
         """Return the allied troops that an attacker faces when it reacts to a council's answer."""

@@ -12,7 +12,7 @@ from sim.rules.compiler import entry, rule
 from sim.rules.fights.axes import is_besieged
 from sim.rules.fights.battle import present
 from sim.rules.fights.briefing import move_guests_alone
-from sim.rules.fights.commands import enlist, hold_fire, leave_to_staff
+from sim.rules.fights.commands import enlist, leave_to_staff
 from sim.rules.fights.consequences import final_status
 from sim.rules.fights.fallen_governments import chance_of_ousting
 from sim.rules.fights.plans import command, plan
@@ -79,14 +79,12 @@ def copy_theatre(world, source, to):
 
 
 @rule
-def prepare_turn(world: World, theatre: int, offers: int, joining: Seen, since: int, until: int) -> None:
-    """Bring the troops of the rows `since` to `until` of `joining`, and repeat the standing offers."""
+def prepare_turn(world: World, theatre: int, joining: Seen, since: int, until: int) -> None:
+    """Bring the troops of the rows `since` to `until` of `joining`."""
     for side in range(2):
         for day in range(since, min(until + 1, joining.shape[0])):
             if joining[day, side] > 0.0:
                 enlist(world, theatre, side, joining[day, side])
-        if (offers >> side) & 1 == 1 and world.now[0].day >= world.theatres[theatre].next_turn:
-            hold_fire(world, theatre, world.theatre_sides[theatre, side].state)
 
 
 @rule
@@ -155,7 +153,7 @@ def note_course(world: World, theatre: int, seen: Seen, run: int, days: float) -
 
 @entry
 def look_ahead(
-    world: World, setting: Setting, theatre: int, side: int, first: int, longest: int, fog: float, offers: int, joining: Seen,
+    world: World, setting: Setting, theatre: int, side: int, first: int, longest: int, fog: float, joining: Seen,
     seen: Seen,
 ) -> None:  # fmt: skip
     """Roll a theatre out from one side's point of view, once per row of `seen`.
@@ -167,7 +165,6 @@ def look_ahead(
         first: The first of the consecutive seeds.
         longest: The horizon in days.
         fog: The scale of the resampling of hidden values, from 0 to 1.
-        offers: A bit for each side that offers talks before every turn.
         joining: The troops that join the holder and the challenger on each day from today.
         seen: Output, with the columns of `SEEN`.
     """
@@ -189,7 +186,7 @@ def look_ahead(
         for column in range(RELIEVED, seen.shape[1]):
             seen[run, column] = float(NEVER) if column < DEEPEST else 0.0
         while contest.outcome == words.RUNNING and now.day - today < longest:
-            prepare_turn(world, theatre, offers, joining, since=joined, until=now.day - today)
+            prepare_turn(world, theatre, joining, since=joined, until=now.day - today)
             move_guests_alone(world, setting, theatre, seed)
             joined = now.day - today + 1
             simulate_step(world, setting, theatre, seed)

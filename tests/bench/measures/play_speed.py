@@ -17,7 +17,7 @@ from sim.game.turns.table import Table
 from sim.seats.pages import MORE
 
 STARTS = (("KAZ",), ("KAZ", "RUS"))
-MODES = {"Without fights": tuple(kind for kind in KINDS if kind != "fight"), "All": KINDS}
+MODES = {"Without fights": tuple(kind for kind in KINDS if kind != "plan"), "All": KINDS}
 
 
 def record(env: Any, seed: int) -> list[tuple[int, str]]:

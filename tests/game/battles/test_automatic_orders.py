@@ -5,11 +5,10 @@ from datetime import date
 import numpy as np
 import pytest
 
-from sim.game.battles.battle import Battle, fights_of, next_turn
+from sim.game.battles.battle import fights_of, next_turn
 from sim.game.cards.dealing import called
 from sim.game.session import Game
 from sim.game.storage import saves
-from sim.game.turns.table import Table
 from sim.rules.orders.order import Order
 from sim.rules.orders.troop_orders import theatre_of
 from sim.rules.vocab import theatre as words
@@ -23,9 +22,6 @@ def test_a_player_who_orders_nothing_fights_the_war_of_a_computer_state():
         game = Game.start("real-timeline", 2, {"ARM": "person"}, bookmark="forty-four-days")
         serial = fights_of(game.space, game.cabinet.state_index)[0]
         assert game.give(Order("ARM", "command", order, serial)) is None
-        table = Table(game, ask=("fight",))
-        while table.question is not None and table.question.day < date(2020, 10, 20):
-            table.play("pass")
         game.pass_time(date(2020, 11, 30).toordinal(), answers=False)
         assert not [entry for entry in game.past_orders if entry["kind"] == "command" and entry["by"] == "policy"]
         ends.append(
@@ -81,14 +77,3 @@ def test_a_war_with_dropped_plans_and_a_signature_is_the_same_when_it_is_loaded(
     saves.save(game, tmp_path / "war.article4")
     again = saves.load(tmp_path / "war.article4")
     assert (again.digest(), again.cabinet.ledger) == (game.digest(), cabinet.ledger)
-
-
-def test_where_neighbours_hunt_neighbours_the_staff_counts_lives():
-    """In Osh nobody wants the places: advice to take one would kill those for whom the soldiers came."""
-    game = Game.start("real-timeline", 3, {"KGZ": "person"}, bookmark="four-nights-in-june")
-    for day in (12, 13):
-        game.advance(date(2010, 6, day), answers=False)
-        battle = Battle(game, fights_of(game.space, game.cabinet.state_index)[0], "KGZ")
-        advice, _ = battle.best()
-        assert advice is not None and battle.outlook((advice,)).dead < 0.95 * battle.outlook().dead
-        assert not battle.is_for_land

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 from brief import python
-from led_fights import led_by
+from led_fights import Outlook, call_up, give_all, led_by, recall
 
-from sim.game.battles.battle import Battle, fight, is_left, next_turn
+from sim.game.battles.battle import Battle, is_left, next_turn
 from sim.game.core.standing_orders import HANDED_OVER, given
 from sim.game.session import Game
 from sim.game.storage import saves
@@ -66,7 +66,7 @@ def streets():
 
 
 def held(battle, place, *orders):
-    return battle.outlook(orders).places[battle.places.index(place)][words.HELD]
+    return Outlook(battle, orders).places[battle.places.index(place)][words.HELD]
 
 
 def test_who_is_moved_to_a_threatened_place_keeps_it(capital):
@@ -79,23 +79,23 @@ def test_an_attack_frees_a_contested_place(streets):
 
 def test_who_brings_people_out_saves_lives_and_holds_less(capital):
     guard, evacuate = (capital.task(task, 1, CAPITAL) for task in ("guard", "evacuate"))
-    assert capital.outlook((evacuate,), 3000).dead < capital.outlook((guard,), 3000).dead
+    assert Outlook(capital, (evacuate,), 3000).dead < Outlook(capital, (guard,), 3000).dead
     assert held(capital, CAPITAL, evacuate) < held(capital, CAPITAL, guard)
 
 
 def test_a_brigade_and_reserves_win_ground(streets):
-    plain = streets.outlook().ground
-    assert streets.outlook((streets.order("assign", AIRPORT),)).ground > plain
-    assert streets.outlook((streets.order("reinforce", streets.reserves()),)).ground > plain
+    plain = Outlook(streets).ground
+    assert Outlook(streets, (streets.order("assign", AIRPORT),)).ground > plain
+    assert Outlook(streets, (call_up(streets),)).ground > plain
 
 
 def test_who_goes_home_gives_ground_up(streets):
-    assert streets.outlook((streets.home(2),)).ground < streets.outlook().ground
+    assert Outlook(streets, (recall(streets, 2),)).ground < Outlook(streets).ground
 
 
 def test_an_offer_of_talks_makes_a_settlement_likelier_and_calls_the_staffs_attack_off(streets):
     talks = (streets.order("talks"),)
-    assert streets.outlook(talks, 3000).ends["settled"].value > streets.outlook((), 3000).ends["settled"].value
+    assert Outlook(streets, talks, 3000).ends["settled"].value > Outlook(streets, (), 3000).ends["settled"].value
     assert held(streets, 0, *talks) < held(streets, 0)
 
 
@@ -128,29 +128,29 @@ def test_the_last_formation_stays():
     game.space.world.formations["garrison"][battle_of(game).slot] = 0
     battle = battle_of(game)
     for unit in (1, 2):
-        assert game.give(battle.home(unit)) is None
+        assert game.give(recall(battle, unit)) is None
     game.advance(game.day + 1, answers=False)
     left = battle_of(game)
     (last,) = left.units
-    assert "our last troops" in left.refusal(left.home(last))
+    assert "our last troops" in left.refusal(recall(left, last))
 
 
 # -- what is known ---------------------------------------------------------------------------------------------------------------
 
 
 def test_nothing_of_the_enemys_real_plans_is_in_the_odds(capital):
-    before = capital.outlook((), 40)
+    before = Outlook(capital, (), 40)
     other = threatened()
     world, slot = other.space.world, other.slot
     world.theatre_sides["target"][slot, 1] = AIRPORT  # the report stays what it was
-    assert other.outlook((), 40) == before
+    assert Outlook(other, (), 40) == before
 
 
 def test_looking_changes_nothing_and_gives_the_same_twice():
     game = january(1, date(2022, 1, 6))
     digest, battle = game.digest(), battle_of(game)
-    best = battle.best()
-    assert best[1] > 0 and battle_of(game).best() == best and game.digest() == digest
+    orders = (battle.task("guard", 1, AIRPORT),)
+    assert Outlook(battle, orders) == Outlook(battle_of(game), orders) != Outlook(battle) and game.digest() == digest
 
 
 # -- leading ---------------------------------------------------------------------------------------------------------------------
@@ -163,8 +163,8 @@ def test_who_leads_is_not_bound_to_the_recorded_end_and_a_third_order_costs_infl
     assert game.space.world.theatres["until"][slot] < NEVER
     orders = (battle.task("guard", 1, AIRPORT), battle.task("guard", 2, AIRPORT), battle.order("reinforce", 100.0))
     two = january(1, date(2022, 1, 6))
-    assert fight(two, battle.serial, "KAZ", orders[:2]) is None
-    assert battle.price(orders) == 1 and fight(game, battle.serial, "KAZ", orders) is None
+    assert give_all(two, orders[:2]) is None
+    assert battle.price(orders) == 1 and give_all(game, orders) is None
     for one in (game, two):
         one.advance(one.day + 1, answers=False)
     assert game.cabinet.ledger.influence == pytest.approx(two.cabinet.ledger.influence - 1.0 / POINT)
@@ -174,10 +174,9 @@ def test_who_leads_is_not_bound_to_the_recorded_end_and_a_third_order_costs_infl
 def test_a_fight_is_saved_loaded_and_played_back(tmp_path):
     game = january(1, date(2022, 1, 6))
     serial = led_by(game, "KAZ")[0]
-    order, _ = battle_of(game).best()
-    assert fight(game, serial, "KAZ", (order,)) is None
+    assert game.give(battle_of(game).task("guard", 1, AIRPORT)) is None
     game.advance(game.day + 1, answers=False)
-    assert fight(game, serial, "KAZ", ()) is None and given(game, serial, "KAZ")[-1] == "lead"
+    assert game.give(Order("KAZ", "command", "lead", serial)) is None and given(game, serial, "KAZ")[-1] == "lead"
     game.advance(next_turn(game, serial), answers=False)
     assert game.give(Order("KAZ", "command", HANDED_OVER, serial)) is None
     game.advance(game.day + 3, answers=False)
@@ -196,7 +195,7 @@ from sim.rules.compiler import call
 from sim.rules.fights.order_preview import SEEN, look_ahead
 
 small, seen = laid_out("Karabakh 2020"), np.zeros((3, len(SEEN)))
-look_ahead(small.world, small.setting, 0, 0, 5, 90, 0.5, 0, np.zeros((0, 2)), seen)
+look_ahead(small.world, small.setting, 0, 0, 5, 90, 0.5, np.zeros((0, 2)), seen)
 print(hashlib.sha256(seen.tobytes()).hexdigest())
 """
 

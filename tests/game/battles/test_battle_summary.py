@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 from led_fights import led_by
 
-from sim.game.battles.battle import Battle, fight
+from sim.game.battles.battle import Battle
 from sim.game.battles.battle_summary import (
     ENDS_OF_WILL,
     aftermath,
@@ -104,9 +104,9 @@ def test_the_end_says_why_and_what_became_of_the_last_orders():
     """In the Donbas envoys agree in January 2022, on the day after Russia has ordered an attack."""
     game = Game.start("real-timeline", 3, {"RUS": "person"}, bookmark="bloody-january")
     game.advance(date(2022, 1, 23), answers=False)
-    battle = next(one for serial in led_by(game, "RUS") if (one := Battle(game, serial, "RUS")).is_for_land)
-    attack = next(order for order in battle.choices() if order.option == "assault")
-    assert fight(game, battle.serial, "RUS", (attack,)) is None
+    battle = Battle(game, led_by(game, "RUS")[0], "RUS")
+    attacks = (battle.task("assault", unit, place) for unit in battle.units for place in battle.places)
+    assert game.give(next(order for order in attacks if not battle.refusal(order))) is None
     heard = game.seen_events
     game.advance(date(2022, 1, 25), answers=False)
     after = next(filter(None, (aftermath(game, row, "RUS") for row in ended_fights(game, heard))))

@@ -10,7 +10,7 @@ from sim.game.cards.generic_cards import ASKED
 from sim.game.core.position import next_month
 from sim.game.session import Game
 from sim.game.turns.baselines import autopilot
-from sim.game.turns.questions import FIGHT
+from sim.game.turns.questions import PLAN
 from sim.game.turns.table import Table
 from sim.rules.orders.card_actions import KIND
 from sim.rules.vocab.cards import LEFT
@@ -82,7 +82,7 @@ def test_the_dead_are_those_of_this_game(called):
 
 
 def test_nobody_answers_the_same_words_twice_in_an_hour():
-    table = Table.start("real-timeline", "KAZ", "bloody-january", 4, tuple(kind for kind in KINDS if kind != FIGHT))
+    table = Table.start("real-timeline", "KAZ", "bloody-january", 4, tuple(kind for kind in KINDS if kind != PLAN))
     table.play_out(autopilot)
     game = table.game
     heard, became = set(), {}

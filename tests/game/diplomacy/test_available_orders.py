@@ -32,13 +32,6 @@ def test_an_available_order_costs_its_price(game):
         assert spent_on(game, one.order) == pytest.approx([one.price.influence, one.price.money]), one.label
 
 
-def test_a_choice_on_the_agenda_costs_its_price(game):
-    choices = [choice for matter in game.agenda("RUS") for choice in matter.choices if choice.price is not None]
-    assert choices
-    for choice in choices:
-        assert spent_on(game, choice.order) == pytest.approx([choice.price.influence, choice.price.money]), choice.label
-
-
 def test_a_state_without_money_is_offered_aid_only_on_request_and_with_a_refusal(game):
     fork, armenia = game.space.fork(), game.names.state("ARM")
     fork.world.states["treasury"][game.names.state("RUS")] = 0.0

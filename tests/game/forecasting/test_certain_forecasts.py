@@ -1,9 +1,9 @@
 """What is told as certain before the night is so in the morning: a forecast knows what it does not know."""
 
 import pytest
-from led_fights import led_by
+from led_fights import Outlook, led_by
 
-from sim.game.battles.battle import Battle, fight, next_turn
+from sim.game.battles.battle import Battle, next_turn
 from sim.game.session import Game
 from sim.rules.orders.troop_orders import theatre_of
 
@@ -22,8 +22,8 @@ def test_a_place_that_is_held_for_certain_is_held(bookmark, seat):
             if theatre_of(game.space, serial) < 0:
                 break
             battle = Battle(game, serial, seat)
-            odds = battle.outlook().places
-            assert fight(game, serial, seat, ()) is None
+            odds = Outlook(battle).places
+            assert game.give(battle.order("lead")) is None
             game.advance(game.day + 1, answers=False)
             slot = theatre_of(game.space, serial)
             for place, chances in zip(battle.places, odds, strict=True) if slot >= 0 else ():

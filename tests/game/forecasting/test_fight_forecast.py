@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from led_fights import Outlook
 
 from sim.game.battles.battle import Battle
 from sim.game.session import Game
@@ -39,7 +40,7 @@ def request_of(game: Game):
 
 def test_map_council_and_game_give_the_same_numbers():
     game, motion, crisis = before_the_vote()
-    now, on_the_map = game.fight_forecast(crisis, "KAZ"), Battle(game, crisis, "KAZ").outlook()
+    now, on_the_map = game.fight_forecast(crisis, "KAZ"), Outlook(Battle(game, crisis, "KAZ"))
     assert (on_the_map.ends, on_the_map.dead) == (now.ends, now.dead)
     assert game.ends(crisis, "KAZ") == now.likeliest()
     blocked, passed = game.fight_stakes(motion, "KAZ")

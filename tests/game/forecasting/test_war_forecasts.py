@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from led_fights import led_by
+from led_fights import Outlook, led_by
 
 from sim.game.battles.battle import Battle
 from sim.game.session import Game
@@ -34,13 +34,12 @@ def battle_with(game: Game, taken: int) -> Battle:
 
 def test_who_holds_more_places_is_told_that_more_is_his_when_an_order_expires(invader):
     """The end of this war is years away, and by then the armies have decided it, not today's front."""
-    ground = [battle_with(invader, taken).outlook(lives=600).ground for taken in (1, 2, 4)]
+    ground = [Outlook(battle_with(invader, taken), lives=600).ground for taken in (1, 2, 4)]
     assert ground[0] + 5.0 < ground[1] < ground[2] - 5.0
 
 
 def test_what_is_his_in_the_end_is_what_the_places_say_life_by_life(invader):
     battle = battle_with(invader, 4)
-    outlook = battle.outlook()
-    assert outlook.kept == pytest.approx(100.0 * sum(outlook.keeps) / len(outlook.keeps))
-    given_back = [kept for end, kept in zip(outlook.ended, outlook.keeps, strict=True) if words.OUTCOMES[end] == "settled"]
+    outlook = Outlook(battle)
+    given_back = [kept for end, kept in zip(outlook.ended, outlook.keeps, strict=True) if end == words.SETTLED]
     assert all(kept == 0.0 for kept in given_back), "who signs leaves what he took"

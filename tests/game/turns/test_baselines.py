@@ -5,7 +5,7 @@ import pytest
 
 from sim.game.storage.copies import copy_of
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
-from sim.game.turns.routine import is_worth_asking
+from sim.game.turns.routine import is_grave
 from sim.game.turns.search import Search
 from sim.game.turns.table import Table
 from sim.rules.vocab import kinds
@@ -30,9 +30,9 @@ def test_a_seat_that_is_suspended_while_a_motion_is_open_is_not_asked_to_vote_on
     while table.question.kind != "vote":
         table.play(judgement(table))
     game, serial = table.game, table.question.turn.subject
-    assert is_worth_asking(game, "KAZ", serial)
+    assert is_grave(game, "KAZ", serial)
     game.space.world.seats["status"][game.snapshot.focus, game.names.state("KAZ")] = kinds.SUSPENDED
-    assert not is_worth_asking(copy_of(game), "KAZ", serial)
+    assert not is_grave(copy_of(game), "KAZ", serial)
 
 
 def test_looking_ahead_leaves_the_game_alone_and_pairs_its_futures():

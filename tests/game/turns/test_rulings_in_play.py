@@ -97,16 +97,13 @@ def test_each_offer_shows_how_sure_its_vote_is():
 
 
 @pytest.mark.parametrize("seat", ["DUN", "EST"])
-def test_a_standoff_is_put_once(seat):
-    table = play_to(table_of(seat, UNWILLING), is_standoff)
-    assert table.question.facts["fight"]["standoff"] == "council" and "Standoff: both sides wait" in table.question.text
-    began, later = table.game.day, []
-    table.play("pass")
-    while table.question is not None and table.game.space.world.theatres["crisis"].any():
-        later.append(table.question.kind)
-        table.play(usual_move(table.question))
-    ended = next(event.day for event in table.game.events if event.kind == "crisis decided")
-    assert ended > began + 3 and "fight" not in later
+def test_a_plan_names_what_a_standoff_waits_for(seat):
+    table = table_of(seat, UNWILLING)
+    table.schedule.wars.asks_every_turn = True
+    while not is_standoff(table.game, question := table.question):
+        table.schedule.close(question.turn) if question.kind == "plan" else table.play(usual_move(question))
+        table.refresh()
+    assert question.facts["war"]["standoff"] == "council"
 
 
 @pytest.mark.parametrize(

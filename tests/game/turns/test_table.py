@@ -7,18 +7,15 @@ from datetime import date
 import pytest
 
 from sim.game import KINDS
-from sim.game.diplomacy.motion_view import MotionFork
 from sim.game.session import Game
 from sim.game.storage import saves
 from sim.game.turns.questions import IllegalMove
-from sim.game.turns.routine import is_worth_asking
 from sim.game.turns.table import Table
 from sim.rules.orders.order import Order
-from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
 
-NO_FIGHTS = tuple(kind for kind in KINDS if kind != "fight")
+NO_FIGHTS = tuple(kind for kind in KINDS if kind != "plan")
 
 
 def january(seats="KAZ", seed=1, ask=NO_FIGHTS) -> Table:
@@ -54,7 +51,7 @@ def test_every_question_has_text_data_and_distinct_moves():
         assert [move["id"] for move in json.loads(json.dumps(question.facts))["moves"]] == ids
         seen.add(question.kind)
         table.play(player(table))
-    assert {"hand", "fight"} <= seen
+    assert {"hand", "plan"} <= seen
 
 
 def test_an_illegal_move_changes_nothing_and_names_the_legal_ones():
@@ -187,20 +184,3 @@ def test_a_contingent_is_arranged_before_it_is_sent():
     table.play(arrangement)
     assert arrangement.category == "contingent" and table.question.turn == question.turn
     assert table.game.branch.entries[-1]["option"] == arrangement.order.option
-
-
-def test_a_vote_on_help_that_could_pass_is_put_and_a_hopeless_one_is_not():
-    game, seen = january("BLR", 3).game, set()
-    while game.advance(date(2023, 6, 1)).why == "answer":
-        for one in game.waiting("BLR"):
-            if one.kind != "vote" or game.promises_on(one.subject, "BLR"):
-                continue
-            motion, is_put = game.motion(one.subject), is_worth_asking(game, "BLR", one.subject)
-            is_hopeless = MotionFork(game.space, game.setting, one.subject).chance({game.names.state("BLR"): kinds.YES}) == 0.0
-            if motion.instrument == "peacekeepers" and motion.chance > 0.2:
-                assert is_put
-                seen.add("put")
-            elif is_hopeless and not motion.claim and "BLR" not in (motion.proposer, motion.target):
-                assert not is_put
-                seen.add("left")
-    assert seen == {"put", "left"}

@@ -22,7 +22,7 @@ def test_a_save_of_that_moment_opens_and_plays_on():
     cuba = game.names.state("CUB")
     assert commands_of(game.space, theatre_of(game.space, CRISIS), cuba)
     assert CRISIS not in fights_of(game.space, cuba)
-    assert all(turn.seat != "CUB" for turn in table.schedule.due_fights())
+    assert all(turn.seat != "CUB" for turn in table.schedule.waiting() if turn.kind == "plan")
     while table.question.day.toordinal() == day:
         table.play("pass")
     assert not commands_of(game.space, theatre_of(game.space, CRISIS), cuba)

@@ -81,7 +81,7 @@ def plain(value):
         return plain(value.result())
     if isinstance(value, Battlefield):
         shown = [name for name, member in vars(Battlefield).items() if isinstance(member, property | cached_property)]
-        return plain([*(getattr(value, name) for name in shown), value.target, value.dead, value.battle.outlook()])
+        return plain([*(getattr(value, name) for name in shown), value.target, value.dead, value.battle.fight.rollouts()])
     if isinstance(value, np.ndarray | np.generic):
         return value.tolist()
     if isinstance(value, Mapping):
@@ -95,7 +95,7 @@ def differences(table, left_out, compared):
     """The queries whose answers differ in a blind copy of a table's position."""
     question, game, blind = table.question, table.game, table.clone(blind=True, sample=1).game
     blind.setup = game.setup  # forecasts then draw the same samples; the world keeps its other random numbers
-    seat, fights = question.seat, [int(question.turn.subject)] if question.kind == "fight" else []
+    seat, fights = question.seat, [int(question.turn.subject)] if question.kind == "plan" else []
     values = choices(game, seat)
     for part in SUBJECTS:
         own, other = (getattr(SeatView(one, seat), part) for one in (game, blind))
@@ -127,7 +127,7 @@ def check_game(world, seat, bookmark, moves, every, left_out=()):
             found += differences(table, left_out, compared)
         kinds_seen.add(kind)
         agreed = (move for move in question.moves if move.option in ("yes", "peacekeepers"))  # so that forces are raised
-        table.play("pass" if question.kind == "fight" else next(agreed, choose(question.moves)))
+        table.play("pass" if question.kind == "plan" else next(agreed, choose(question.moves)))
     table.game.close()
     assert not found, "\n".join(found)
     return compared

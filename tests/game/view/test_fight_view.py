@@ -1,19 +1,16 @@
-"""A seat's view of a fight: it knows neither the script nor the enemy's plans, and its legal orders are the game's."""
-
-import random
+"""A seat's view of a fight: it knows neither the script nor the enemy's plans."""
 
 import numpy as np
 import pytest
 from game.forecasting.test_fight_forecast import after_the_vote, before_the_vote, request_of
-from led_fights import led_by
+from led_fights import Outlook, call_up, led_by
 
-from sim.game.battles.battle import TASKS, Battle, fights_of
+from sim.game.battles.battle import Battle, fights_of
 from sim.game.battles.fight_day import read_fight
 from sim.game.diplomacy.available_orders import answer_order
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
 from sim.game.turns.table import Table
-from sim.game.view import battlefield
 from sim.game.view.seat import SeatView
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
@@ -30,9 +27,9 @@ def read_fights(game: Game, seat: str) -> list[object]:
     fights, records = SeatView(game, seat).fights, []
     for crisis in fights_of(game.space, game.names.state(seat)):
         field = fights.battlefield(crisis)
-        records += [field.locations, field.units, field.theatre, field.target, field.assumption, fights.legal_orders(crisis)]
+        records += [field.locations, field.units, field.theatre, field.target]
         records += [field.unit_name(unit.row) for unit in field.units]
-        records += [field.battle.outlook(lives=40), fights.relief(crisis)]
+        records += [Outlook(field.battle, lives=40), fights.relief(crisis)]
     for request in (one for one in game.waiting(seat) if one.kind == "contribute"):
         records += [read(request.subject) for read in (fights.contingents, fights.contingent_actions, fights.arrangements)]
         records.append(fights.answer_forecast(answer_order(request, "yes")).result())
@@ -49,13 +46,15 @@ def blind_copy(game: Game) -> Game:
 
 @pytest.mark.parametrize(("world", "seat", "bookmark", "turns"), FIGHTS)
 def test_a_fight_looks_the_same_in_a_blind_copy(world, seat, bookmark, turns):
-    table, has_recorded_end = Table.start(world, seat, bookmark, ask=("fight", "decision", "vote")), False
+    table, has_recorded_end = Table.start(world, seat, bookmark, ask=("plan", "decision", "vote")), False
+    table.schedule.wars.asks_every_turn = True
     while turns and (question := table.question) is not None:
         if records := read_fights(table.game, seat):
             assert records == read_fights(blind_copy(table.game), seat), f"{question.day}, {question.kind}"
             theatres, turns = table.game.space.world.theatres, turns - 1
             has_recorded_end |= bool((theatres["until"][theatres["crisis"] > 0] < NEVER).any())
-        table.play("vote:yes" if question.kind == "vote" else "pass")
+        table.schedule.close(question.turn) if question.kind == "plan" else table.play(question.move("vote:yes") or "pass")
+        table.refresh()
     assert not turns and (has_recorded_end or world == "siberia")
 
 
@@ -87,37 +86,10 @@ def test_the_orders_of_a_player_on_the_other_side_are_sealed():
     game.advance(answers=False)
     (crisis,) = set(led_by(game, "ARM")) & set(led_by(game, "AZE"))
     before, enemy = read_fights(game, "ARM"), Battle(game, crisis, "AZE")
-    for order in (enemy.order("stand"), enemy.order("reinforce", enemy.reserves()), enemy.order("talks")):
+    for order in (enemy.order("stand"), call_up(enemy), enemy.order("talks")):
         assert game.give(order) is None
     assert read_fights(game, "ARM") == before
-    assert Battle(game, crisis, "AZE").outlook(lives=40) != enemy.outlook(lives=40), "its own side knows them"
-
-
-@pytest.mark.parametrize(("world", "seat", "bookmark", "turns"), FIGHTS)
-def test_the_listed_orders_are_those_that_pass_every_check(world, seat, bookmark, turns):
-    table, choose = Table.start(world, seat, bookmark, ask=("fight",)), random.Random(1).choice
-    for _ in range(4 * turns):
-        if (question := table.question) is None:
-            break
-        battle = SeatView(table.game, seat).fights.battlefield(question.turn.subject).battle
-        tasks = [battle.task(task, unit, place) for unit in battle.units for place in battle.places for task in TASKS]
-        assert [one for one in battle.choices() if one.option in TASKS] == [one for one in tasks if not battle.refusal(one)]
-        assert not any(table.game.try_order(move.order) for move in question.answers[1:])
-        table.play(choose(question.answers))
-
-
-def test_a_forecast_says_that_it_weighs_the_councils_answer():
-    game, _, crisis = before_the_vote(("KAZ",))
-    assert "allows for any answer" in Table(game, ask=("fight",)).question.text
-    game, crisis = after_the_vote("yes", ("KAZ",))
-    assert not SeatView(game, "KAZ").fights.battlefield(crisis).assumption
-
-
-def test_a_numeric_player_pays_for_no_words_in_a_fight(monkeypatch):
-    environment = pytest.importorskip("sim.seats.article4_v1").raw_env(ask=("fight",))
-    monkeypatch.setattr(battlefield, "read_theatre", None)
-    environment.reset(seed=1)
-    assert np.count_nonzero(environment.observe("KAZ")["action_mask"]) > 10
+    assert Outlook(Battle(game, crisis, "AZE"), lives=40) != Outlook(enemy, lives=40), "its own side knows them"
 
 
 def test_a_seat_sees_its_morale_with_a_cause_and_the_enemys_as_a_band():

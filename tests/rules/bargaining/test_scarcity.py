@@ -6,8 +6,7 @@ import pytest
 from rules.bargaining.council_table import Council
 
 from sim.game.session import Game
-from sim.game.storage import restore, saves
-from sim.game.turns.routine import is_worth_asking
+from sim.game.turns.routine import is_grave
 from sim.game.turns.table import Table
 from sim.rules.engine import quotes
 from sim.rules.orders.order import Order
@@ -140,19 +139,7 @@ def test_a_featured_start_asks_about_no_deal_or_routine_motion():
 def test_ministers_vote_on_routine_business_and_listed_promises_need_no_cash():
     game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
     assert game.give(Order("KGZ", "propose", "exercise")) is None
-    assert not is_worth_asking(game, "KAZ", game.motions()[-1])
+    assert not is_grave(game, "KAZ", game.motions()[-1])
     assert game.give(Order("KAZ", "propose", "programme")) is None
-    assert is_worth_asking(game, "KAZ", game.motions()[-1])
     promises = [one for one in game.offers(game.motions()[-1], "KAZ") if deals.TERMS.index(one.give) > deals.ARMS]
     assert promises and not any(one.money for one in promises)
-
-
-@pytest.mark.extended
-def test_a_save_of_older_rules_opens_at_its_routine_vote(tmp_path, monkeypatch):
-    game = Game.start("real-timeline", 1, {"KAZ": "person"}, bookmark="bloody-january")
-    game.space.world.procedures["rule"][:] = kinds.UNANIMITY
-    assert game.give(Order("RUS", "propose", "exercise")) is None
-    serial, path = game.motions()[-1], saves.save(game, tmp_path / "routine.a4save")
-    assert not is_worth_asking(saves.load(path), "KAZ", serial)
-    monkeypatch.setattr(restore, "rules_digest", lambda: "later rules")
-    assert is_worth_asking(saves.load(path), "KAZ", serial)

@@ -13,6 +13,8 @@ from sim.game.view.calendar import Calendar
 from sim.rules.compiler import call
 from sim.rules.engine.run import Run
 from sim.rules.fights.setbacks import share_lost
+from sim.rules.orders.order import Order
+from sim.rules.orders.troop_orders import theatre_of
 from sim.rules.vocab import calendars, kinds, theatre
 from sim.scenario.build import build
 from sim.scenario.load import load
@@ -42,9 +44,14 @@ def test_a_rejected_ruling_costs_office_once():
 
 def test_calling_up_reserves_costs_office():
     offices = []
-    for move in ("reserves:none", "reserves:some", "reserves:all"):
-        table = Table.start(FIVE, "CEL", "eve", seed=1, ask=["reserves"], overrides=[FRIENDS])
-        table.play(move)
+    for part in (0.0, 0.25, 1.0):
+        table = Table.start(FIVE, "CEL", "eve", seed=1, ask=["plan"], overrides=[FRIENDS])
+        table.schedule.wars.asks_every_turn = True
+        game, crisis = table.game, table.question.turn.subject
+        men = int(part * game.space.world.theatre_sides["reserve"][theatre_of(game.space, crisis), 0])
+        assert not men or game.give(Order("CEL", "command", "reinforce", crisis, float(men))) is None
+        table.refresh()
+        table.play("pass")
         assert table.question is None
         offices.append(Calendar(table.game, "CEL").outcomes().office)
     assert offices == pytest.approx([70, 67, 58], abs=0.5)

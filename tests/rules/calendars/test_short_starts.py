@@ -9,15 +9,14 @@ from bench.chapter_games import Games, habit, rule_of_thumb
 from sim.game import Table
 from sim.game.turns.baselines import judgement
 from sim.game.turns.idle_play import expected_when_idle
-from sim.game.turns.questions import WAR_KINDS
 from sim.game.view.appeals import Appeals
 from sim.game.view.wars import Wars
-from sim.rules.vocab.calendar import NEVER
 from sim.seats.benchmark.suites import SUITES
 
 pytestmark = pytest.mark.extended
 
-CASES = SUITES["quick-v3"].cases[:4]
+SHORT = ("armenia-2021", "siberia-convoy", "union-1996", "russia-2021")
+CASES = [case for case in SUITES["quick-v4"].cases if case.scenario in SHORT]
 
 
 @pytest.mark.parametrize("case", CASES, ids=[case.scenario for case in CASES])
@@ -92,31 +91,9 @@ def test_a_friendless_armenia_gains_nothing_by_keeping_silent():
         table.play(move)
     table.advance()
     wars = Wars(table.game, "ARM")
-    forecasts = wars.rehearse("appeal", wars.appeal().subject).result()
+    forecasts = wars.rehearse(wars.appeal().subject).result()
     refused, helped = forecasts["appeal:rapid_reaction_force"].stakes
     assert forecasts["appeal:none"].outcomes.security < refused + 2 < helped
-
-
-def war_questions(seed):
-    """Yield the kind and the forecasts of each question on reserves and terms in a game of Armenia."""
-    table = Table.start("armenia-2021", "ARM", "one-brigade", seed)
-    while (question := table.question) is not None:
-        if question.kind in WAR_KINDS:
-            yield question.kind, Wars(table.game, "ARM").rehearse(question.kind, question.turn.subject).result().values()
-        table.play(judgement(table))
-
-
-def test_a_war_asks_only_where_an_answer_gains():
-    kinds = set()
-    for kind, (usual, *others) in (one for seed in range(1, 6) for one in war_questions(seed)):
-        kinds.add(kind)
-        assert any(one.dead < usual.dead or one.ground > usual.ground or one.settled > usual.settled for one in others)
-    assert kinds == set(WAR_KINDS)
-
-
-def test_only_a_calendar_of_appeals_leaves_out_routine_by_default():
-    assert Table.start("first-appeal", "ARM", "one-good-turn", 1).clone().schedule.routine_until == 0
-    assert Table.start("armenia-2020", "ARM", "ceasefire", 1).schedule.routine_until == NEVER
 
 
 @pytest.mark.parametrize("scenario", [case.scenario for case in CASES])

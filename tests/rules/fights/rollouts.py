@@ -10,4 +10,4 @@ COLUMNS = SEEN
 
 def foresee(world, setting, theatre, first, longest, fog, lives):
     """Fill `lives` with one row of `COLUMNS` for each seed from `first`."""
-    look_ahead(world, setting, theatre, words.HOLDER, first, longest, fog, 0, np.zeros((0, 2)), lives)
+    look_ahead(world, setting, theatre, words.HOLDER, first, longest, fog, np.zeros((0, 2)), lives)

@@ -11,7 +11,6 @@ from rules.script.resource_world import SEA, Run
 
 from sim.game import Table
 from sim.game.forecasting.crisis_outcomes import Fight
-from sim.game.view.seat import SeatView
 from sim.rules.engine.council_days import FREE, LONGEST, answer_ahead, renew_ahead
 from sim.rules.fights.briefing import brief
 from sim.rules.fights.order_preview import KEPT
@@ -235,9 +234,6 @@ def test_a_player_decides_whether_to_stay(option, tmp_path):
     table = Table(game, ("decision",))
     assert table.question.wording.text.startswith("The mandate of the CSTO in Belarus has lapsed")
     assert [brief.ask for brief in table.question.briefs] == ["Do your troops stay?"]
-    assert (
-        "leading power has yet to decide" in SeatView(game, "RUS").fights.battlefield(table.question.briefs[0].crisis).assumption
-    )
     table.play(f"own_help:{option}")
     game.pass_time(game.day + 2, answers=False)
     assert any(event.kind == "troops stay" for event in game.events) == (option == "yes")

@@ -132,7 +132,7 @@ def test_only_an_agent_that_opts_in_answers_a_price(unasked, decides, is_asked):
     assert asked[:1] == [("TJK", "RUS", True)] * is_asked
 
 
-def test_a_program_is_not_asked_the_price_and_the_windows_player_pays_what_is_stated(unasked):
+def test_a_player_pays_the_price_that_is_stated_unless_plans_are_left_to_ministers(unasked):
     program = Table.start(unasked, "TJK", "added-crisis", 1, ("decision",))
     while program.question is not None:
         assert program.question.matter.get("decision") != "price"

@@ -216,14 +216,14 @@ def test_a_forecast_of_the_fight_includes_the_reaction():
     run = Run(start, 1)
     list(run.live(date(2000, 3, 6).toordinal()))
     world, seen = run.space.world, np.zeros((200, len(SEEN)))
-    look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, 0, np.zeros((0, 2)), seen)
+    look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, np.zeros((0, 2)), seen)
     assert (seen[:, 0] != words.RUNNING).all()  # an answer that is left open does not hold the fight up for ever
     run = Run(start, 1)
     list(run.live(date(2000, 3, 3).toordinal()))
     world = run.space.world
     run.setting.parameters["vote_habit"] = 30.0
     answer_ahead(world, run.setting, 0, FREE, np.zeros((LONGEST, 2)))
-    look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, 0, np.zeros((0, 2)), seen)
+    look_ahead(world, run.setting, 0, 0, 1, 3650, 0.5, np.zeros((0, 2)), seen)
     # The lower bound only keeps the comparison from being empty. It is low because troops that are still on their way commit
     # their senders only in part (`backing_of`).
     assert 0.2 < world.theatres["withdraws"][0] <= (seen[:, 0] == words.HELD_OUT).mean() + 0.1

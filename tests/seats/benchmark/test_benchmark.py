@@ -25,7 +25,7 @@ from sim.seats.benchmark.summary import Estimate, standing
 
 pytestmark = pytest.mark.extended
 
-V1, QUICK = SUITES["v1"].cases, SUITES["quick-v4"].cases
+FULL, QUICK = SUITES["v4"].cases, SUITES["quick-v4"].cases
 SHORT = Suite("short", "tutorial", (("first-quarter", "VAL"), ("first-quarter", "BRE")), 1, 20_001)
 AGENTS = """
 import os, time
@@ -99,19 +99,10 @@ def refuse_to_play(monkeypatch):
 
 
 def test_released_suites_do_not_change_and_name_playable_seats():
-    assert (len(V1), len(QUICK), len({case.seed for case in V1 + QUICK})) == (240, 12, 252)
-    assert V1[0] == Case("real-timeline", "bloody-january", "KAZ", 10_001)
-    assert V1[-1] == Case("real-timeline", "six-signatures", "ARM", 10_240)
-    bookmarks = load("real-timeline").scenario.bookmarks
-    assert all(case.seat in bookmarks[case.bookmark].seats for case in V1 + QUICK)
-
-
-def test_the_second_suite_plays_calendars_on_seeds_of_its_own():
-    full, quick = SUITES["v2"].cases, SUITES["quick-v2"].cases
-    assert (len(full), len(quick), len({case.seed for case in V1 + QUICK + full + quick})) == (300, 12, 564)
-    for name, bookmark, seat in {case[:3] for case in full + quick}:
-        scenario = load(name).scenario
-        assert scenario.calendar.state == seat and seat in scenario.bookmarks[bookmark].seats
+    assert (len(FULL), len(QUICK), len({case.seed for case in FULL + QUICK})) == (300, 12, 312)
+    assert FULL[0] == Case("armenia-2021", "one-brigade", "ARM", 70_001)
+    assert FULL[-1] == Case("real-timeline", "who-renews", "UZB", 70_300)
+    assert all(case.seat in load(case.scenario).scenario.bookmarks[case.bookmark].seats for case in QUICK)
 
 
 def test_an_agent_that_passes_plays_the_autopilots_games_and_each_is_a_save(passed):

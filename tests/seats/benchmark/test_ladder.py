@@ -1,4 +1,4 @@
-"""The featured starts reward skill: idling does not win the first, and suite v2 ranks the baselines."""
+"""The featured starts reward skill: idling does not win the first, and those with summits rank the baselines."""
 
 from functools import cache
 
@@ -6,10 +6,11 @@ import pytest
 
 from sim.seats.benchmark.agents import Agent
 from sim.seats.benchmark.games import Task, play
-from sim.seats.benchmark.suites import SUITES, Case
+from sim.seats.benchmark.suites import Case, Suite
 from sim.seats.benchmark.summary import Estimate
 
-CASES = SUITES["v2"].cases
+STARTS = (("ceasefire", "ARM"), ("two-presidents", "KAZ"), ("first-among-equals", "RUS"))
+CASES = Suite("summits", ("armenia-2020", "kazakhstan-2021", "russia-2020"), STARTS, 100, 30_001).cases
 
 
 @cache

@@ -1,4 +1,4 @@
-"""States go by their names, a defender gives a front's commands, and stored results say how far the invader came."""
+"""States go by their names, and stored results say how far the invader came."""
 from sim import lab
 from sim.game import Table
 from sim.model import AllianceModel
@@ -7,9 +7,7 @@ model = AllianceModel("worlds/variant-front.yaml", rng=1, policies={"Belarus": l
 assert model.state("Kazakhstan") is model.state("KAZ")
 assert model.state("KAZ").defeat >= 0 and model.state("KAZ").guarding >= 0 and model.state("KAZ").demobilising >= 0
 
-table = Table.start("worlds/variant-front.yaml", "Kazakhstan", bookmark="added-crisis", seed=1, ask=("fight",))
-assert {"fight_forward", "fall_back"} <= {move.id for move in table.question.moves}
-table.play("fall_back")
+assert Table.start("worlds/variant-front.yaml", "Kazakhstan", bookmark="added-crisis", seed=1).question.seat == "KAZ"
 
 results = lab.Results("results/batch")
 assert results.crises["advance"].max() > 0 and {"places_fallen", "places_retaken"} <= set(results.crises.columns)
