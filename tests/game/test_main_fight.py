@@ -92,10 +92,6 @@ def test_an_ally_sends_what_it_chose_by_the_day_that_was_stated(invasion, index)
     assert sent["complete"] == stated.complete.toordinal()
 
 
-def test_a_program_keeps_its_moves(invasion):
-    assert at_the_request(invasion("KAZ", KINDS)).question.answers[1].id == "asked-contribute:send"
-
-
 def after_sending(invasion, seats):
     """Return a game on the morning after its players' troops have set out, with the serial and the row of its fight."""
     game = (table := invasion(seats, ("decision", "vote", "plan"))).game

@@ -37,9 +37,10 @@ def test_the_mask_and_the_features_agree_with_the_text_seat(env):
     assert pledges
 
 
-def test_the_same_answers_give_the_game_of_a_table_with_its_war(env):
+def test_the_same_answers_give_the_game_of_a_table_with_its_war():
+    env = summits_v1.raw_env("armenia-2021", "ARM", "one-brigade")
     _, info = env.reset(seed=3)
-    table, kinds, is_over = Table.start("armenia-2020", "ARM", "ceasefire", 3), set(), False
+    table, kinds, is_over = Table.start("armenia-2021", "ARM", "one-brigade", 3), set(), False
     while not is_over:
         kinds.add(table.question.kind)
         table.play(info["moves"][1])

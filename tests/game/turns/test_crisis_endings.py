@@ -26,7 +26,7 @@ def defeats(scenario: str, bookmark: str, seat: str, answer: int) -> list[str]:
         seen = SeatView(game, seat)
         while seen.wars.appeal() is None:
             game.pass_time(game.day + 1, answers=False)
-        assert game.give(seen.wars.options("appeal", seen.calendar.crisis())[answer].order) is None
+        assert game.give(seen.wars.requests(seen.calendar.crisis())[answer].order) is None
         leave_to_ministers(game, game.last_day + 1)
         if seen.calendar.outcomes().security < 50 and not helpers_of(game, seat):
             endings.append(game.named_ending.name)

@@ -23,7 +23,7 @@ STARTS = [
 def invasion(tmp_path_factory):
     file = tmp_path_factory.mktemp("what-if") / "invasion.yaml"
     event = "{at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}"
-    file.write_text(f"extends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8")
+    file.write_text(f"format: 9\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  invasion: {event}\n", "utf-8")
     return str(file)
 
 
@@ -92,14 +92,15 @@ def test_a_kind_that_is_gone_names_the_one_that_replaced_it(kind):
 
 
 def test_a_table_that_is_saved_at_every_question_plays_the_same_game(tmp_path):
-    straight = Table.start(*STARTS[0], 2)
-    table = straight.clone()
-    for question in questions(straight):
+    table, kinds, dice = Table.start(*STARTS[0], 2), set(), random.Random(1)
+    for question in questions(Table.start(*STARTS[0], 2)):
         table = Table.load(table.save(tmp_path / "game.article4"))
         assert (table.question.turn, table.question.day) == (question.turn, question.day)
         assert [move.id for move in table.question.answers] == [move.id for move in question.answers]
-        table = straight.clone()
-    assert straight.game.is_over
+        kinds.add(question.kind)
+        table.play(table.question.move("vote:yes") or dice.choice(table.question.answers[1:]))
+        table.advance()
+    assert table.game.is_over and "plan" in kinds
 
 
 def test_a_peace_names_every_place_that_it_leaves_to_the_enemy():

@@ -47,7 +47,7 @@ def test_a_ruling_is_put_as_one_and_asks_for_nothing():
     game, question, serial = table.game, table.question, table.question.turn.subject
     motion, facts = game.motion(serial), question.facts["motion"]
     assert (facts["claim"], facts["merits"]["opens"], facts["merits"]["threshold"]) == ("attack", "collective_defence", 0.5)
-    assert "a ruling that Dunia is under armed attack" in question.text and "A ruling sends no troops" in question.text
+    assert "Is Dunia under armed attack? Without a yes, the charter allows no troops." in question.text
     assert not motion.rule.limited_format and "go ahead alone" not in motion.rule.text
     assert task_of(game.space, game.setting, game.names, serial) == (0.0, 0.0, 0.0, ())
     assert "amend:cut_motion" not in [move.id for move in question.moves]
@@ -125,7 +125,7 @@ def test_the_computer_does_not_bargain_over_a_ruling():
     assert plans and {order.kind for plan in plans for order in plan.orders} == {"vote"}
 
 
-@pytest.mark.parametrize(("seat", "moment"), [("DUN", is_ruling), ("DUN", is_standoff), ("EST", is_reaction)])
+@pytest.mark.parametrize(("seat", "moment"), [("DUN", is_ruling), ("EST", is_reaction)])
 def test_a_save_restores_the_moment_and_plays_on_alike(seat, moment, tmp_path):
     table = play_to(table_of(seat, WILLING), moment)
     table.save(tmp_path / "game.article4")

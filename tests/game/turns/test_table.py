@@ -43,8 +43,8 @@ def until_vote(table: Table) -> Table:
 
 
 def test_every_question_has_text_data_and_distinct_moves():
-    table, player, seen = january(ask=KINDS), at_random(1), set()
-    while (question := table.question) is not None and table.game.today < date(2022, 7, 1):
+    table, player, seen = Table.start("real-timeline", "ARM", "forty-four-days"), at_random(1), set()
+    while (question := table.question) is not None and table.game.today < date(2021, 3, 1):
         ids = [move.id for move in question.moves]
         assert ids[0] == "pass" and len(set(ids)) == len(ids) > 1
         assert all(f"- {id}: " in question.text for id in ids)
@@ -178,8 +178,8 @@ def test_an_initiative_leaves_the_question_open():
 def test_a_contingent_is_arranged_before_it_is_sent():
     table = january(("KAZ", "BLR", "RUS", "ARM", "KGZ", "TJK"))  # so that nobody blocks the motion
     until_vote(table)
-    while "contingents" not in (question := table.question).facts or question.seat != "BLR":
-        table.play(question.move("vote:yes") or "pass")
+    while "contingents" not in (question := table.question).matter or question.seat != "BLR":
+        table.play((question.seat != "BLR" and question.move("vote:yes")) or "pass")  # a ballot of its own would answer for it
     arrangement = next(move for move in question.moves if move not in question.answers)
     table.play(arrangement)
     assert arrangement.category == "contingent" and table.question.turn == question.turn

@@ -37,6 +37,7 @@ def rest_of(table: Table, *moves: str) -> list[str]:
 def test_after_a_pass_the_staff_fights_as_the_computer_does():
     table, idle = at_the_appeal(ENEMIES), Table.start(FIVE, "CEL", "eve", 1, ("hand", "card", "decision"), overrides=[ENEMIES])
     assert [move.id for move in table.question.moves] == ["pass", "appeal:collective_defence", "appeal:statement", "appeal:none"]
+    table.schedule.wars.asks_every_turn = True
     assert [kind for kind in rest_of(table) if kind != "hand"] == ["decision", "plan"]
     rest_of(idle)
     assert SeatView(table.game, "CEL").calendar.outcomes() == SeatView(idle.game, "CEL").calendar.outcomes()
@@ -55,9 +56,11 @@ def test_the_appeal_shows_the_chance_of_the_calendar_and_the_planner_asks_friend
 
 def test_a_player_is_asked_about_the_enemys_offer_and_accepting_it_ends_the_fight():
     table = Table.start(FIVE, ["CEL", "FEN"], seed=1, ask=["plan"], overrides=[ENEMIES, "states.FEN.playable=true"])
+    table.schedule.wars.asks_every_turn = True
     crisis = table.question.turn.subject
     table.play(table.question.answers[1])
     assert table.game.give(Order("FEN", "command", "talks", crisis)) is None
+    table.schedule.wars.asks_every_turn = False
     table.refresh()
     assert (table.question.seat, table.question.facts["war"]["topic"]) == ("CEL", "terms")
     day, refusing = table.game.day, table.clone()

@@ -111,7 +111,7 @@ GOOD = {
     "threat_meter(CEL) > threat_meter(ARD) and home_meter(CEL) < home_meter(ARD) and trust_meter(FEN) == 0": True,
     "crises(CEL) > 0 and crises(ARD) == 0": True,
     "pressure(BOR, ARD) == 0 and threat(CEL, FEN) == 0 and not recognised(ARD, CEL)": True,
-    "arrears(BOR, PACT) == 0 and asked(CEL, PACT) == 0 and helped(CEL, PACT) == 0": True,
+    "arrears(BOR, PACT) == 0 and asked(CEL, PACT) == 0 and helped(CEL, PACT) + troops_granted(CEL, PACT) == 0": True,
     "leads(ARD, PACT) and chairs(ARD, PACT) and not leads(BOR, PACT)": True,
     "deployed(PACT) == 0 and chosen(riot) == 0": True,
     "base_open(pact-in-cel) and not base_open(fen-in-cel)": True,

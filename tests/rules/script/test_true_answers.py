@@ -68,8 +68,8 @@ def test_what_happened_before_the_start_does_not_count(answered):
 def test_the_capital_falls_under_each_of_its_names(answered):
     true, results = answered
     wars = results.crises.filter(event="war").sort("seed")
-    has_fallen = wars["places_fallen"].str.contains("TJK-capital").fill_null(False).to_numpy()
-    assert true["town"].sum() > 0 and has_fallen[true["town"] == 1].mean() > 0.5
+    is_occupied = wars["outcome"].cast(str).is_in(["frozen_line", "territory_lost"]).to_numpy()
+    assert true["town"].sum() > 0 and is_occupied[true["town"] == 1].all()
     assert (true["town"] == true["capital"]).all() and (true["town"] == true["listed"]).all()
 
 
