@@ -6,6 +6,7 @@ from sim.game.briefs.records import Brief
 from sim.game.briefs.votes import chance_with, vote_brief
 from sim.game.turns.bargains import vote_bargains
 from sim.game.turns.kinds.decision import Decision
+from sim.game.turns.memory import Memory
 from sim.game.turns.questions import VOTE, Facts, Move
 from sim.game.view.council import Council
 from sim.game.view.motions import MotionReading
@@ -17,6 +18,10 @@ class Vote(Decision):
     """A player's ballot. Ministers cast it on routine motions."""
 
     name, passing = VOTE, Message("leave the vote to your ministers")
+
+    @classmethod
+    def before_time_passes(cls, memory: Memory) -> None:
+        """Do nothing, because `Decision` answers votes too."""
 
     @property
     def council(self) -> Council:
