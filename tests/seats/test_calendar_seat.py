@@ -36,7 +36,7 @@ def test_a_pledge_prints_its_bill_and_the_odds_that_follow_it(opening):
     old, new = (pledge["outlook"][when] for when in ("before", "after"))
     assert {"meters", "goals", "score", "influence"} <= json.loads(json.dumps(view.facts)).keys()
     assert old["ruling"] == before["outlook"]["ruling"] < new["ruling"]
-    assert re.search(r"Bill if kept: .* ruling \d+% → \d+%", pledge["text"]) and pledge["text"] in view.text
+    assert re.search(r"If called: .* ruling: \d+\s% → \d+\s%", pledge["text"]) and pledge["text"] in view.text
     assert (before["visits_left"], before["rival"], before["summit"]) == (6, None, None)
     assert table.question.move(pledge["id"]).numbers.items() <= pledge.items()
     session.play(pledge["id"])
@@ -65,15 +65,15 @@ def test_the_last_summit_is_reported_with_those_who_blocked_it():
     while table.question.move("summit:nothing") is None:
         table.play("pass")
     move = min((one for one in table.question.answers if "chance" in one.facts), key=lambda one: one.facts["chance"])
-    table.play(move)
+    (session := SeatSession(table)).play(move.id)
     summit = table.question.facts["calendar"]["summit"]
     assert (summit["motion"], summit["passed"]) == (move.facts["motion"], False) and summit["against"]
-    assert "rejected your motion" in table.question.text
+    assert any("rejects" in item["text"] for item in session.view().facts["news"]), session.view().text
 
 
 def test_without_numbers_bills_stay_and_chances_go(opening):
     view = SeatSession(opening.clone(), numbers=False).view()
-    assert "Bill if kept" in view.text and "→" not in view.text and not re.search(r"(ruling|troops|Yes) \d", view.text)
+    assert "If called: Office" in view.text and "→" not in view.text and not re.search(r"(ruling|troops|Yes) \d", view.text)
     assert "outlook" not in json.dumps(view.facts)
 
 

@@ -130,8 +130,13 @@ def test_features_describe_the_seat_the_question_and_each_move():
     assert [name for name, value in zip(article4_v1.QUESTION_FEATURES, question, strict=True) if value] == ["kind_hand"]
     row, facts = row_of(env, "the-order:speak"), env.table.question.move("the-order:speak").facts
     assert (30 * row["works_threat"], 24 * row["money"]) == pytest.approx((facts["works"]["threat"], 3.0)) and row["legal"]
-    row = row_of(play(env, "pass"), "guard:1:2")
-    assert row["option_guard"] == row["place_yours"] == 1.0 and row["place_enemy"] == 0.0 < row["unit_troops"]
+    env = article4_v1.env(world="armenia-2021", seats="ARM", bookmark="one-brigade", ask=["plan"])
+    env.reset(seed=1)
+    plan = env.table.question.answers[1]
+    row = row_of(env, plan.id)
+    assert row[f"plan_{plan.facts['plan']}"] == 1.0 and row["outlook_ground"] == pytest.approx(plan.facts["outlook"]["ground"])
+    row = row_of(play(env, MORE), "unit:1:3")
+    assert row["plan_guard"] == row["place_yours"] == 1.0 and row["place_enemy"] == 0.0 < row["unit_troops"]
     row = row_of(play(at_vote(), MORE), "offer:ARM:money_for_yes")
     assert row["give_money"] == row["get_yes"] == 1.0 and 0.0 < row["whom_yes"] < row["acceptance"] < 1.0
 

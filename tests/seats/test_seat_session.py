@@ -105,16 +105,18 @@ def test_every_character_that_a_seat_is_given_is_counted():
 
 
 def test_without_numbers_no_effect_or_chance_is_shown():
-    session, kinds_seen = SeatSession(january(ask=(*NO_FIGHTS, "plan")), numbers=False), set()
-    for move in (APPEAL, "the-order:hold", "pass", "pass", "pass", "pass"):
-        views = [session.view(), *(session.explain(serial) for serial in session.game.motions())]
-        for view in views:
-            text = re.sub(r"Rule: .*", "", view.text)
-            assert not re.search(r"\d%|[+\u2212]\d|(Threat|Home|Trust) -|Effect:|advises", text), text
-            assert not keys_in(view.facts) & {*FORECASTS, "motives"}
-        kinds_seen.add(views[0].facts["kind"])
-        assert session.play(move).is_legal
-    assert kinds_seen == {"hand", "plan", "card", "vote"}
+    kinds_seen = set()
+    for table in (january(), Table.start("armenia-2021", "ARM", "one-brigade")):
+        session = SeatSession(table, numbers=False)
+        for _ in range(9):
+            views = [session.view(), *(session.explain(serial) for serial in session.game.motions())]
+            for view in views:
+                text = re.sub(r"Rule: .*|\((Office|Independence|Influence|Money|Will)([^()]|\([^()]*\))*\)", "", view.text)  # a price stands in brackets
+                assert not re.search(r"\d\s?%|[+\u2212]\d|[↑↓→]|probably|almost sure", text), text
+                assert not keys_in(view.facts) & {*FORECASTS, "motives"}
+            kinds_seen.add(views[0].facts["kind"])
+            assert session.play(views[0].moves[1]).is_legal
+    assert kinds_seen == {"hand", "plan", "card", "decision", "vote"}
 
 
 def test_a_masked_seat_reads_no_name_and_plays_masked_ids():

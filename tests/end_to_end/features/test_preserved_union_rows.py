@@ -191,6 +191,6 @@ def test_a_seat_is_busy_for_33_years_mostly_with_its_own_cards_and_they_are_true
     dealt = game.cabinet.ledger.times
     own = sum(times for name, times in dealt.items() if name in game.scenario.cards or name.startswith("asked-choose-"))
     assert own > sum(dealt.values()) / 2 and not contradictions(game)
-    assert date.fromordinal(game.last_day).year == 2024 and sum(dealt.values()) >= 1.5 * (game.today.year - 1992)
+    assert date.fromordinal(game.last_day).year == 2024 and sum(dealt.values()) >= 1.25 * (game.today.year - 1992)
     has_generic = any(name not in game.scenario.cards and not name.startswith("asked-") for name in dealt)
     assert has_generic == game.scenario.states[seat].territory

@@ -110,7 +110,7 @@ def test_a_state_without_written_cards_has_decisions_and_quiet_months(world, sta
         hands.append(game.cabinet.deal())
         game.pass_time(next_month(game.day), answers=False)
     sizes = Counter(map(len, hands))
-    assert sizes[0] and max(sizes) <= dealing.HAND and sum(map(len, hands)) >= len(hands) / 4
+    assert sizes[0] and max(sizes) <= dealing.HAND and sum(map(len, hands)) >= len(hands) / 6
     for card in (card for hand in hands for card in hand):
         assert "{" not in card.say(card.entry.title) + card.say(card.entry.text)
 

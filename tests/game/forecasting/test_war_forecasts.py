@@ -20,7 +20,7 @@ def invader():
 
 def battle_with(game: Game, taken: int) -> Battle:
     """The war with so many of its five places wholly the invader's, and everybody on his own side of the front."""
-    fork = next(battle for serial in led_by(game, "RUS") if (battle := Battle(game, serial, "RUS")).is_for_land)
+    fork = Battle(game, led_by(game, "RUS")[0], "RUS")
     rows = fork.space.world.theatre_places[fork.slot]
     rows["status"][fork.places] = [words.LOST if place < taken else words.HELD for place in range(len(fork.places))]
     troops, last = fork.space.world.formations[fork.slot], len(fork.places) - 1

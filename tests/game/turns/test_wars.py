@@ -8,6 +8,7 @@ import yaml
 from calendar_game import ENEMIES, FIVE, FRIENDS
 
 from sim.game.turns.baselines import planner
+from sim.game.turns.questions import Turn
 from sim.game.turns.table import Table
 from sim.game.view.seat import SeatView
 from sim.rules.orders.order import Order
@@ -58,9 +59,8 @@ def test_a_player_is_asked_about_the_enemys_offer_and_accepting_it_ends_the_figh
     table = Table.start(FIVE, ["CEL", "FEN"], seed=1, ask=["plan"], overrides=[ENEMIES, "states.FEN.playable=true"])
     table.schedule.wars.asks_every_turn = True
     crisis = table.question.turn.subject
-    table.play(table.question.answers[1])
     assert table.game.give(Order("FEN", "command", "talks", crisis)) is None
-    table.schedule.wars.asks_every_turn = False
+    table.schedule.close(Turn("FEN", "plan", crisis))
     table.refresh()
     assert (table.question.seat, table.question.facts["war"]["topic"]) == ("CEL", "terms")
     day, refusing = table.game.day, table.clone()

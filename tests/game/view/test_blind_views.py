@@ -20,7 +20,6 @@ from sim.game.view.seat import SeatView
 from sim.game.view.situation import Situation
 from sim.game.view.slow_query import SlowQuery
 from sim.game.view.subject import Subject
-from sim.game.view.wars import TOPICS
 from sim.rules.vocab import kinds
 
 pytestmark = pytest.mark.extended
@@ -53,7 +52,7 @@ def choices(game, seat):
         "state": other, "whom": other, "level": ["threat", "home", "trust"],
         "organisation": [names.organisations[game.snapshot.focus]], "status": [kinds.LEFT], "matter": [kinds.USE_OF_FORCE],
         "decision": [one for one in waiting if one.kind == "appeal"], "option": ["peacekeepers"], "force": forces,
-        "topic": TOPICS, "action": view.council.diplomatic_actions()[:1], "clause": [0], "value": [1.0],
+        "action": view.council.diplomatic_actions()[:1], "clause": [0], "value": [1.0],
         "line": ["cuba-oil"], "convoys": [1], "measure": ["peacekeepers"],
         "text": [None], "stakes": [None], "ask": [ask.id for ask in view.calendar.asks()][:1] if view.calendar.exists else [],
         "order": [one.order for one in view.council.reforms() if one.refusal is None][:1], "day": [date.min],

@@ -19,8 +19,8 @@ def at_card(*overrides: str) -> Table:
 def test_an_answer_prints_what_it_does_and_nothing_of_the_meters():
     table = at_card(leans(ARD=-2, BOR=10, DUN=10, EST=10), "cards.march.answers.ban.costs={influence: 3}")
     seen, text, move = CalendarCards(table.game, "CEL"), table.question.text, table.question.move("march:ban")
-    assert re.fullmatch(r"Ban it\. Effect: Warmer: Ardia; .*troops \d+% → \d+%.*; office 70 → 69\.", move.text)
-    assert "If you pass: It rains (office 70 → 68)." in text and "If not: Office\u00a0\N{MINUS SIGN}4." in text
+    assert re.fullmatch(r"Ban it\. Office\s.1\. Warmer: Ardia\. .*help for you: \d+\s% → \d+\s%.*; Office: 70 → 69\.", move.text)
+    assert "If you pass: It rains. Office\u00a0\N{MINUS SIGN}2." in text and "If it fails: Office\u00a0\N{MINUS SIGN}4." in text
     influence, printed = table.game.cabinet.funds.influence, move.facts["outlook"]
     table.play(move)
     assert printed["stances"] == {"ARD": 3.0} and seen.outcomes().office == printed["after"]["office"] == 69

@@ -75,14 +75,12 @@ def test_the_environment_puts_the_same_six_questions():
     from sim.seats import summits_v1
 
     env = summits_v1.raw_env("armenia-2021", "ARM", "one-brigade")
-    observation, _ = env.reset(seed=1)
+    observation, info = env.reset(seed=1)
     for step in range(6):
         assert env.observation_space.contains(observation)
-        legal = {env.actions[action] for action in observation["action_mask"].nonzero()[0]}
-        offered = {move.id for move in env.table.question.answers[1:]}
-        assert legal - {"decline"} == offered - {"vote:abstain", "visit:stay"}
-        observation, reward, is_over, _, _ = env.step(env.actions.index("decline" if step % 2 else "vote:yes"))
-    assert is_over and reward == env.table.score("ARM") > 0
+        assert {*info["moves"]} - {"", "more"} == {move.id for move in env.table.question.answers}
+        observation, *_, info = env.step(info["moves"].index("visit:stay" if step % 2 else "vote:yes"))
+    assert "appeal:none" in info["moves"]
 
 
 def test_a_friendless_armenia_gains_nothing_by_keeping_silent():

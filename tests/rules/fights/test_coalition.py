@@ -167,8 +167,9 @@ def test_an_ally_is_reported_as_tired_before_it_goes_home(long_war):
     assert any(one.title == f"Tired of the war: {left.detail}" and one.day < left.day for one in news)
 
 
-def test_a_renewal_cannot_be_bought_with_a_cut_that_would_remove_no_troops(long_war):
+def test_a_renewal_cannot_be_bought_with_a_cut_that_would_remove_no_troops(long_war, monkeypatch):
     table = Table.start(long_war(), "TJK", "added-crisis", 1, ("decision", "vote"))
+    monkeypatch.setattr("sim.game.turns.routine._is_grave_renewal", lambda *_: True)  # ministers cast a vote that is safe
     while (brief := table.question.briefs[0]).kicker != "The mandate ends":
         table.play(next(iter(brief.captions)))
     ids = [move.id for move in table.question.moves]

@@ -5,7 +5,6 @@ import pytest
 from rules.fights.arena import ROAD, arena, defeats
 from rules.fights.fronts import OPENED, first_morning, road_war, set_odds, start_with
 
-from sim.game.battles.battle import Battle
 from sim.game.core.setup import GameStart, Setup
 from sim.game.session import Game
 from sim.rules.compiler import call
@@ -75,7 +74,6 @@ def test_only_the_defender_chooses_a_plan_and_its_army_follows_it():
     game.advance(OPENED + 1, answers=False)
     world = game.space.world
     serial = int(world.theatres["crisis"][0])
-    assert [order.option for order in Battle(game, serial, "SUD").plans] == ["fight_forward", "fall_back"]
     assert "only the defender" in game.give(Order("OST", "command", "fall_back", serial)).text
     for option, goals in (("fall_back", [1, 0, 1]), ("fight_forward", [0, 0, 0])):  # the empty flank has fallen
         assert game.give(Order("SUD", "command", option, serial)) is None

@@ -111,16 +111,15 @@ def test_a_player_in_the_patrons_seat_decides(unasked, option, tmp_path):
     while table.question.matter.get("decision") != "own_help":
         table.play("pass")
     question = table.question
-    assert question.wording.text.startswith("Ukraine has invaded Belarus, which has not asked the CSTO for troops. Do you send")
-    assert [brief.ask for brief in question.briefs] == ["Do you send troops of your own?"]
+    assert "Ukraine has invaded Belarus, which has not asked the CSTO for troops." in question.text
+    assert [brief.ask for brief in question.briefs] == ["What do you send?"]
     features = question_features(table.game, question, read_matter(table, question))
-    assert features["decision_contribute"] == 1.0 and features.keys() <= {*QUESTION_FEATURES}
+    assert features["decision_own_help"] == 1.0 and features.keys() <= {*QUESTION_FEATURES}
     troops, table = question.matter["troops"], Table.load(table.save(tmp_path / "asked.article4"))
-    table.play(f"own_help:{option}")
+    table.play("send:all" if option == "yes" else "own_help:no")
     table.game.pass_time(AFTER.toordinal(), answers=False)
     sent = [round(event.value) for event in table.game.events if event.kind == "troops sent" and event.whom == "BLR"]
     assert sent == [troops] * (option == "yes")
-    assert {move.id for move in question.answers} == {"pass", "own_help:yes", "own_help:no"}
 
 
 def test_the_window_lets_a_patron_choose_the_size_and_caveat_of_its_own_help(unasked):

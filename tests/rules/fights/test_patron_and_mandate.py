@@ -232,7 +232,7 @@ def test_a_player_decides_whether_to_stay(option, tmp_path):
                 decision["option"], decision["chosen_by"] = chosen, kinds.BY_PERSON
         game.pass_time(game.day + 1, answers=False)
     table = Table(game, ("decision",))
-    assert table.question.wording.text.startswith("The mandate of the CSTO in Belarus has lapsed")
+    assert table.question.briefs[0].text.startswith("The mandate of the CSTO in Belarus has lapsed")
     assert [brief.ask for brief in table.question.briefs] == ["Do your troops stay?"]
     table.play(f"own_help:{option}")
     game.pass_time(game.day + 2, answers=False)

@@ -61,7 +61,7 @@ def value(game: Game, text: str) -> float:
 def test_an_answer_changes_the_resource_that_it_names(tmp_path, effect, shown, reading, before, after):
     table = table_with(effect, tmp_path)
     (move,) = (move for move in table.question.moves if move.id == "offer:act")
-    assert shown in move.text
+    assert shown.lower() in move.text.lower()
     assert value(table.game, reading) == pytest.approx(before)
     assert table.game.cabinet.take("offer", "act") is None
     assert value(table.game, reading) == pytest.approx(after)

@@ -179,7 +179,7 @@ def test_a_failure_names_the_agent_seed_day_and_question(agents, tmp_path, name,
         (["no_such_module:play"], "ModuleNotFoundError"),
         (["{}:pases"], "did you mean passes?"),
         (["{}:NUMBER"], "an agent is a function or class"),
-        (["random", "--suite", "v9"], "the suites are v1, quick-v4, v2, quick-v2, v3, quick-v3"),
+        (["random", "--suite", "v9"], "the suites are v4, quick-v4"),
         (["random", "--against", "serch"], "cannot compare with serch: name one of"),
     ],
 )
@@ -254,8 +254,9 @@ def test_an_agent_gets_blind_copies_and_cannot_stay_on_one_day(tmp_path, monkeyp
         return copies[-1].question.moves[1]
 
     monkeypatch.setattr("sim.seats.benchmark.games.MOST_MOVES", 2)
+    january = Suite("january", "real-timeline", (("bloody-january", "KAZ"),), 1, 20_001)
     with pytest.raises(AgentError, match="made 2 moves on one day"):
-        run_benchmark(looks_ahead, tmp_path, against=[])
+        run_benchmark(looks_ahead, tmp_path, january, against=[])
     assert all(isinstance(copy, Table) for copy in copies)
     assert len({copy.game.setup.seed for copy in copies} - {20_001}) == len(copies) >= 2
 
