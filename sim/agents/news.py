@@ -173,7 +173,7 @@ def _crisis(space: StateBuffer, names: Names, event: np.record) -> Crisis:
     rows = space.world.crises
     for row in np.flatnonzero(rows["serial"] == event["subject"]):
         return crisis_from_row(rows[row], names)
-    _, day, _, target, aggressor, _, serial, kind, intensity = event.item()
+    _, day, _, target, aggressor, _, serial, kind, intensity, *_ = event.item()
     parties = names.states[target], names.states[aggressor] if aggressor >= 0 else None
     opened = datetime.date.fromordinal(day)
     return Crisis(serial, kinds.CRISIS_KINDS[kind], *parties, intensity, math.nan, math.nan, opened, "none")

@@ -81,7 +81,7 @@ class Crisis(NamedTuple):
 def event_from_row(row: np.record, names: Names, asked: Asked = NOTHING_KNOWN) -> Event:
     """Convert a chronicle row to an `Event`. `asked` describes the motions ruled on
     (`sim.narration.motions.motion_descriptions`)."""
-    serial, day, kind, who, whom, organisation, subject, detail, value = row.item()
+    serial, day, kind, who, whom, organisation, subject, detail, value, *_ = row.item()
     states, organisations = names.states, names.organisations
     return Event(
         serial,

@@ -1,6 +1,9 @@
-"""The record of a crisis, read from a run's logs: the appeal, the deciding vote, the deals, the troops and the outcome."""
+"""The record of a crisis, read from a run's logs: the appeal, the deciding vote, the deals, the troops and the outcome.
 
-from collections.abc import Iterable, Sequence
+Each row of the chronicle names its crisis, so nothing here is matched by date.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 import numpy as np
@@ -10,6 +13,7 @@ from sim.rules.charter.appeals import BY_STRENGTH
 from sim.rules.engine.run import Ruling
 from sim.rules.vocab import deals, kinds
 from sim.rules.vocab.theatre import RUNNING
+from sim.rules.world.layout import World
 
 Answer = Literal["troops", "promised", "blocked", "ruled out", "aid", "mission", "words", "nothing", "no appeal"]
 """What came of a crisis at the council. `blocked` is a refusal of troops or a veto; `ruled out` is the charter's refusal."""
@@ -17,6 +21,11 @@ ADOPTED = (kinds.ADOPTED, kinds.ADOPTED_LIMITED)
 LESSER_HELP: dict[int, Answer] = {kinds.MATERIAL_AID: "aid", kinds.MISSION: "mission"}
 MUSTER = 2
 """Days after a vote within which every member has answered the request for troops."""
+OF_A_FORCE = (
+    kinds.E_MOBILISED, kinds.E_CONTRIBUTION_REFUSED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_HALF_STRENGTH,
+    kinds.E_BROUGHT_HOME, kinds.E_LEAVING, kinds.E_GONE,
+)  # fmt: skip
+"""The kinds of row whose subject is the serial of a council's force."""
 
 
 class Contingent(NamedTuple):
@@ -26,6 +35,38 @@ class Contingent(NamedTuple):
     troops: float
     first_day: int
     last_day: int
+
+
+class Force(NamedTuple):
+    """A council's force: the row that mobilised it, and its later rows."""
+
+    raised: np.record
+    rows: list[np.record]
+
+    @property
+    def crisis(self) -> int:
+        """The serial of the crisis for which it was raised. One that stays on may serve in another."""
+        return int(self.raised["crisis"])
+
+    @property
+    def arrivals(self) -> list[np.record]:
+        """The rows of its troops' arrivals."""
+        return [row for row in self.rows if row["kind"] == kinds.E_ARRIVED]
+
+    @property
+    def gone(self) -> np.record | None:
+        """The row of its return, or None."""
+        return next((row for row in self.rows if row["kind"] == kinds.E_GONE), None)
+
+    @property
+    def troops(self) -> float:
+        """The troops that arrived."""
+        return sum(float(row["value"]) for row in self.arrivals)
+
+    @property
+    def contingents(self) -> tuple[Contingent, ...]:
+        """Each state's troops that arrived, largest first."""
+        return _contingents(self.arrivals)
 
 
 class CrisisRecord(NamedTuple):
@@ -39,6 +80,8 @@ class CrisisRecord(NamedTuple):
         forces: The rows that mobilised the council's forces.
         contingents: Who sent troops, largest first. The logs alone give those that arrived; a `Story` gives all that set out.
         ending: The row of its outcome, or of its end if it was not fought out. None if it outlasts the logs.
+        ended_on: The day on which it ended, which may precede its outcome; or None.
+        cause: The row of the scripted event, or of the choice in one, that opened it. None if the logs have none.
         patron_sent: The row with which the council's leading power sent troops of its own, or None.
         own_help: Those troops, if any set out. They are no part of `contingents` or of the council's `answer`.
         is_bought: Whether the target has paid a price in independence for them.
@@ -56,6 +99,8 @@ class CrisisRecord(NamedTuple):
     forces: tuple[np.record, ...]
     contingents: tuple[Contingent, ...]
     ending: np.record | None
+    ended_on: int | None = None
+    cause: np.record | None = None
     patron_sent: np.record | None = None
     own_help: Contingent | None = None
     is_bought: bool = False
@@ -97,6 +142,11 @@ class CrisisRecord(NamedTuple):
     def kind(self) -> int:
         """The kind of crisis."""
         return int(self.opening["detail"])
+
+    @property
+    def headline(self) -> np.record | None:
+        """The row of the scripted event whose title stands for the outbreak, or None."""
+        return self.cause if self.cause is not None and self.cause["kind"] == kinds.E_HAPPENED else None
 
     @property
     def asked(self) -> int:
@@ -208,57 +258,90 @@ def sends_troops(one: Ruling) -> bool:
     return bool(row.instrument in kinds.TROOPS and row.verdict in ADOPTED and not row.claim and row.business != deals.RENEWAL)
 
 
-def decision_of_force(mobilised: np.record, rulings: Iterable[Ruling]) -> Ruling | None:
-    """Return the decision for which a force was mobilised, or None if it was sent without one."""
-    key = (mobilised["day"], mobilised["organisation"], mobilised["who"], mobilised["detail"])
-    same = (one for one in rulings if (one.ruling.day, one.ruling.organisation, one.ruling.target, one.ruling.instrument) == key)
-    return next(filter(sends_troops, same), None)
-
-
 def vote_bought(deal: np.record, rulings: Iterable[Ruling]) -> Ruling | None:
-    """Return the motion on which a state voted as it was paid to, or None if it did not.
-
-    A deal's row names no motion, so the result is also None if several were pending.
-    """
+    """Return the motion on which a state voted as it was paid to, or None if it did not."""
     choice = {deals.YES: kinds.YES, deals.NO: kinds.NO}.get(int(deal["detail"]) % deals.TERM_BASE)
-    pending = [
-        one
-        for one in rulings
-        if one.ruling.organisation == deal["organisation"] and one.ruling.asked_on <= deal["day"] <= one.ruling.day
-    ]
-    if len({int(one.ruling.crisis or one.ruling.serial) for one in pending}) != 1:
-        return None
-    return next((one for one in pending if one.votes["choice"][deal["whom"]] == choice), None)
+    votes = (one for one in rulings if one.ruling.serial == deal["motion"])
+    return next((one for one in votes if one.votes["choice"][deal["whom"]] == choice), None)
+
+
+def read_forces(rows: Iterable[np.record]) -> dict[int, Force]:
+    """Return the forces that were mobilised in some rows of the chronicle, by serial."""
+    forces: dict[int, Force] = {}
+    for row in rows:
+        kind, serial = int(row["kind"]), int(row["subject"])
+        if kind == kinds.E_MOBILISED:
+            forces[serial] = Force(row, [])
+        elif kind in OF_A_FORCE and serial in forces:
+            forces[serial].rows.append(row)
+    return forces
+
+
+def forces_in(crisis: int, events: np.ndarray) -> list[Force]:
+    """Return the forces that any council raised for a crisis."""
+    serials = events["subject"][(events["kind"] == kinds.E_MOBILISED) & (events["crisis"] == crisis)]
+    return [*read_forces(events[np.isin(events["subject"], serials)]).values()] if len(serials) else []
+
+
+def rows_before(world: World) -> np.ndarray:
+    """Return rows of outbreak and appeal for the crises that are open in a world, to stand before a log that begins with it."""
+    rows = []
+    for crisis in world.crises[world.crises["stage"] == kinds.CRISIS_OPEN]:
+        serial, day, target, enemy, kind = crisis[["serial", "opened", "target", "aggressor", "kind"]].item()
+        rows.append((-1, day, kinds.E_CRISIS_OPENED, target, enemy, -1, serial, kind, crisis["peak"], serial, 0, crisis["event"]))
+        if crisis["appeal"] == kinds.APPEAL_ASKED:
+            rows.append(
+                (-1, day, kinds.E_APPEAL, target, -1, crisis["organisation"], serial, crisis["sought"], 0.0, serial, 0, -1)
+            )
+    return np.array(rows, world.chronicle.dtype)
+
+
+def read_crises(
+    events: np.ndarray, rulings: Iterable[Ruling], focus: int, is_wanted: Callable[[np.record], bool] = lambda _: True
+) -> Iterator[CrisisRecord]:
+    """Yield the record of each crisis whose opening row `is_wanted`, before the council that `council_of` chooses."""
+    by_crisis: dict[int, list[Ruling]] = {}
+    for one in rulings:
+        by_crisis.setdefault(int(one.ruling.crisis), []).append(one)
+    for opening in filter(is_wanted, events[events["kind"] == kinds.E_CRISIS_OPENED]):
+        own = by_crisis.get(int(opening["crisis"]), [])
+        yield read_crisis(opening, council_of(opening, events, own, focus), events, own)
 
 
 def read_crisis(opening: np.record, council: int, events: np.ndarray, rulings: Sequence[Ruling]) -> CrisisRecord:
     """Return the record of a crisis before a council, from logs that begin no later than its `opening` row."""
-    serial = int(opening["subject"])
-    appeals = [row for row in rows_of(events, kinds.E_APPEAL, serial) if row["organisation"] == council]
+    serial = int(opening["crisis"])
+    rows = events[events["crisis"] == serial]
+    appeals = [row for row in rows_of(rows, kinds.E_APPEAL, serial) if row["organisation"] == council]
     own = tuple(
         one
         for one in rulings
         if one.ruling.crisis == serial and one.ruling.organisation == council and one.ruling.business != deals.RENEWAL
     )
-    sending = [*filter(sends_troops, own)]
-    sent_on = [int(one.ruling.day) for one in sending]
-    mobilised = (events[index] for index in np.flatnonzero(events["kind"] == kinds.E_MOBILISED)) if sending else ()
-    forces = tuple(row for row in mobilised if decision_of_force(row, sending) is not None)
-    endings = rows_of(events, kinds.E_OUTCOME, serial) or rows_of(events, kinds.E_CRISIS_ENDED, serial)
+    forces = [force for force in forces_in(serial, events) if force.raised["organisation"] == council]
+    steps = {int(row["kind"]) for force in forces for row in force.rows}
+    endings = [*rows_of(rows, kinds.E_OUTCOME, serial), *rows_of(rows, kinds.E_CRISIS_ENDED, serial)]
     appeal = max(appeals, key=lambda row: BY_STRENGTH.index(int(row["detail"])), default=None)
-    arrivals = [row for force in forces for row in rows_of(events, kinds.E_ARRIVED, int(force["subject"]))]
-    sent = next((row for row in rows_of(events, kinds.E_TROOPS_SENT, serial) if row["organisation"] == council), None)
-    alone = [row for row in rows_of(events, kinds.E_TROOPS_ARRIVED, serial) if sent is not None and row["who"] == sent["who"]]
+    arrivals = [row for force in forces for row in force.arrivals]
+    sent = next((row for row in rows_of(rows, kinds.E_TROOPS_SENT, serial) if row["organisation"] == council), None)
+    alone = [row for row in rows_of(rows, kinds.E_TROOPS_ARRIVED, serial) if sent is not None and row["who"] == sent["who"]]
     earlier = [one for one in own if len(appeals) > 1 and one.ruling.day < appeals[-1]["day"] and is_about_troops(one)]
     refusals = (one for one in earlier if has_stands(one) and one.ruling.verdict not in ADOPTED)
     return CrisisRecord(
-        opening, council, appeal, own, forces, _contingents(arrivals), next(iter(endings), None), patron_sent=sent,
-        own_help=next(iter(_contingents(alone)), None), is_bought=bool(rows_of(events, kinds.E_HELP_BOUGHT, serial)),
-        has_rapid_force=any(rows_of(events, kinds.E_RAPID_FORCE_FIRST, int(force["subject"])) for force in forces),
+        opening, council, appeal, own, tuple(force.raised for force in forces), _contingents(arrivals), next(iter(endings), None),
+        ended_on=min((int(row["day"]) for row in endings), default=None), cause=_cause(opening, events), patron_sent=sent,
+        own_help=next(iter(_contingents(alone)), None), is_bought=bool(rows_of(rows, kinds.E_HELP_BOUGHT, serial)),
+        has_rapid_force=kinds.E_RAPID_FORCE_FIRST in steps, was_recalled=kinds.E_LEAVING in steps,
         arrived=frozenset(int(row["who"]) for row in (*arrivals, *alone) if not endings or row["day"] <= endings[0]["day"]),
-        was_recalled=any(rows_of(events, kinds.E_LEAVING, int(force["subject"])) for force in forces),
-        first_refusal=None if any(int(one.ruling.day) in sent_on for one in earlier) else next(refusals, None),
+        first_refusal=None if any(map(sends_troops, earlier)) else next(refusals, None),
     )  # fmt: skip
+
+
+def _cause(opening: np.record, events: np.ndarray) -> np.record | None:
+    if opening["event"] < 0:
+        return None
+    rows = events[(events["subject"] == opening["event"]) & (events["serial"] < opening["serial"])]
+    return next((row for row in rows[::-1] if row["kind"] in (kinds.E_HAPPENED, kinds.E_CHOSEN)), None)
 
 
 def _contingents(rows: Sequence[np.record]) -> tuple[Contingent, ...]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 import numpy as np
 
 from sim.narration.chronicle import Chronicler, Line
-from sim.narration.crises import CrisisRecord, read_crisis, rows_of
+from sim.narration.crises import OF_A_FORCE, CrisisRecord, read_crisis, rows_of
 from sim.narration.front_captures import CAPTURES
 from sim.narration.matters import Matter
 from sim.narration.motions import describe_motion
@@ -26,7 +26,6 @@ OF_ITS_COURSE = (
     kinds.E_LEFT_FORCE, kinds.E_SEPARATE_PEACE,
     kinds.E_WAVE_ARRIVED, kinds.E_YIELDED,
 )  # fmt: skip
-OF_A_FORCE = (kinds.E_MOBILISED, kinds.E_RAPID_FORCE_FIRST, kinds.E_ARRIVED, kinds.E_GONE)
 
 
 class CrisisChronicler(Chronicler):
@@ -35,23 +34,21 @@ class CrisisChronicler(Chronicler):
     def __init__(self, start: Start, seed: int, chosen: Sequence[Ruling], events: np.ndarray) -> None:
         """Find the crises of the `chosen` rulings, their scripted events and their forces among a run's `events`."""
         super().__init__(start.scenario, start.names, start.names.language, seed, start.space.world)
-        rows = [one.ruling for one in chosen if one.ruling.crisis > 0]
-        self.serials = {int(row.crisis) for row in rows}
-        opened = events[(events["kind"] == kinds.E_CRISIS_OPENED) & np.isin(events["subject"], [*self.serials])]
-        self.openings = {(day, int(row.event)) for day in opened["day"].tolist() for row in rows}
-        self.sent = {int(force["subject"]) for record in records_of(chosen, events) for force in record.forces}
+        records = [*records_of(chosen, events)]
+        self.serials = {int(one.ruling.crisis) for one in chosen} - {0}
+        self.headlines = {int(one.headline["serial"]) for one in records if one.headline is not None}
+        self.sent = {int(force["subject"]) for one in records for force in one.forces}
 
     def lines(self, matters: Iterable[Matter]) -> Iterator[Line]:
         """Yield the lines of the matters that belong to the crises."""
         return super().lines(filter(self._belongs, matters))
 
     def _belongs(self, matter: Matter) -> bool:
-        if matter.appeal is not None:
-            return matter.appeal.crisis in self.serials
-        kind, subject = int(matter.rows[0].kind), int(matter.rows[0].subject)
-        if kind == kinds.E_HAPPENED:
-            return (matter.day, subject) in self.openings
-        return subject in self.sent if kind in OF_A_FORCE else kind in OF_ITS_COURSE and subject in self.serials
+        first = matter.rows[0]
+        if first.kind in OF_A_FORCE:  # the line on why a contingent goes home says enough
+            return int(first.subject) in self.sent and first.kind != kinds.E_BROUGHT_HOME
+        is_course = matter.appeal is not None or first.kind in OF_ITS_COURSE
+        return int(first.crisis) in self.serials if is_course else int(first.serial) in self.headlines
 
 
 def summarise_crises(

@@ -52,7 +52,7 @@ def event_from_row(
 
     A `narrator` that has followed all earlier rows adds the names of leaders, and the places and motives of crises.
     """
-    serial, day, kind, who, whom, organisation, subject, detail, value = row.item()
+    serial, day, kind, who, whom, organisation, subject, detail, value, *_ = row.item()
     is_nameless = kind == kinds.E_HAPPENED and not names.title(subject, is_plain=bool(detail))  # an internal event
     is_repeat = kind == kinds.E_HAPPENED and narrator is not None and narrator.repeats_headline(row, names)
     # The line about the exit already says that there is a successor.

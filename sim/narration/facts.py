@@ -1,13 +1,14 @@
 """The lasting results of a stretch of history, in a form that can be compared between runs of one scenario."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
 import numpy as np
 
 from sim.narration.clauses import declared_clauses
+from sim.narration.crises import read_crises, read_forces, rows_before
 from sim.narration.events import event_from_row
 from sim.narration.names import describe_clause
 from sim.rules.vocab import kinds, theatre
@@ -44,7 +45,7 @@ class Fact(NamedTuple):
     """The id of the scenario event that began a fight, if any."""
 
 
-def facts(world: World, rows: Iterable[np.record], names: Names, start: World | None = None) -> dict[Key, Fact]:
+def facts(world: World, rows: np.ndarray, names: Names, start: World | None = None) -> dict[Key, Fact]:
     """Return the results of a history.
 
     Args:
@@ -56,13 +57,11 @@ def facts(world: World, rows: Iterable[np.record], names: Names, start: World | 
     Returns:
         The facts by key. A missing key means the usual case: no seat, no such fight, no amendment, no open base or dispute.
     """
-    chronicle = list(rows)
-    fights = _fights(chronicle, names, start)
-    changes = (*_changes(chronicle, names), *_clauses(world, chronicle, names))
-    return dict((*_standing(world, names), *fights, *_forces(chronicle, names), *changes))
+    changes = (*_changes(rows, names), *_clauses(world, rows, names))
+    return dict((*_standing(world, names), *_fights(rows, names, start), *_forces(rows, names), *changes))
 
 
-def _clauses(world: World, rows: list[np.record], names: Names) -> Iterator[tuple[Key, Fact]]:
+def _clauses(world: World, rows: np.ndarray, names: Names) -> Iterator[tuple[Key, Fact]]:
     """Yield each declared clause as it stands, since an effect can set one without an amendment. Only a vote gives it a day."""
     votes = [row for row in rows if row["kind"] == kinds.E_AMENDED and row["who"] < 0] if names.clauses else []
     latest = {int(row["detail"]): row for row in votes}
@@ -99,61 +98,30 @@ def _numbered(seen: Counter[Key], key: Key, day: int) -> Key:
     return (*in_year, str(seen[in_year]))
 
 
-def _scripted_cause(before: np.record | None, day: int, names: Names) -> str:
-    """Return the id of the scenario event in the row before the opening of a crisis, or "" for a generated crisis."""
-    if before is None or int(before["kind"]) != kinds.E_HAPPENED or int(before["day"]) != day:
-        return ""
-    return names.events[before["subject"]] if before["subject"] < len(names.events) else ""
-
-
-def _under_way(start: World, names: Names, seen: Counter[Key]) -> Iterator[tuple[int, tuple[Key, Fact]]]:
-    """Yield the scenario fights that opened before the chronicle, such as the war with which a bookmark begins, by serial."""
-    crises = start.crises
-    for row in crises[(crises["stage"] == kinds.CRISIS_OPEN) & np.isin(crises["kind"], FOUGHT) & (crises["event"] >= 0)]:
-        parties = (names.states[state] if state >= 0 else "" for state in (row["target"], row["aggressor"]))
-        day, cause = int(row["opened"]), names.events[row["event"]]
-        key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[row["kind"]], *parties), day)
-        yield int(row["serial"]), (key, Fact(theatre.OUTCOMES[theatre.RUNNING], names.title(int(row["event"])), day, event=cause))
-
-
-def _fights(rows: list[np.record], names: Names, start: World | None) -> Iterator[tuple[Key, Fact]]:
+def _fights(rows: np.ndarray, names: Names, start: World | None) -> Iterator[tuple[Key, Fact]]:
+    """Yield the fights, beginning with the scenario's that opened before the chronicle, such as the war of a bookmark."""
     seen: Counter[Key] = Counter()
-    found: dict[int, tuple[Key, Fact]] = {} if start is None else dict(_under_way(start, names, seen))
-    for before, row in zip([None, *rows], rows, strict=False):
-        kind, serial = int(row["kind"]), int(row["subject"])
-        if kind == kinds.E_CRISIS_OPENED and int(row["detail"]) in FOUGHT:
-            event = event_from_row(row, names)
-            key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[event.detail], event.who or "", event.whom or ""), event.day)
-            cause = _scripted_cause(before, event.day, names)
-            title = names.title(names.event(cause), is_plain=bool(before["detail"])) if cause and before is not None else ""
-            found[serial] = key, Fact(theatre.OUTCOMES[theatre.RUNNING], title or event.text, event.day, event=cause)
-        elif kind == kinds.E_OUTCOME and serial in found:
-            key, fact = found[serial]
-            found[serial] = key, fact._replace(value=theatre.OUTCOMES[int(row["detail"])], size=float(row["value"]))
-        elif kind == kinds.E_CRISIS_ENDED and serial in found and found[serial][1].value == theatre.OUTCOMES[theatre.RUNNING]:
-            key, fact = found[serial]
-            found[serial] = key, fact._replace(value=OVER)
-    yield from found.values()
+    before = rows[:0] if start is None else rows_before(start)
+    events = np.concatenate((before[before["event"] >= 0], rows))
+    for record in read_crises(events, (), -1, lambda row: row["detail"] in FOUGHT):
+        outbreak, event, headline = event_from_row(record.opening, names), int(record.opening["event"]), record.headline
+        key = _numbered(seen, (FIGHT, kinds.CRISIS_KINDS[record.kind], outbreak.who or "", outbreak.whom or ""), record.day)
+        is_named = (headline is not None or outbreak.serial < 0) and event < len(names.events)
+        title = names.title(event, is_plain=None if headline is None else bool(headline["detail"])) if is_named else ""
+        result = OVER if record.outcome is None else theatre.OUTCOMES[record.outcome]
+        yield key, Fact(result, title or outbreak.text, record.day, record.dead, names.events[event] if is_named else "")
 
 
-def _forces(rows: list[np.record], names: Names) -> Iterator[tuple[Key, Fact]]:
+def _forces(rows: np.ndarray, names: Names) -> Iterator[tuple[Key, Fact]]:
     """Yield a fact for each force of which at least one contingent arrived."""
     seen: Counter[Key] = Counter()
-    mobilised: dict[int, np.record] = {}
-    troops: dict[int, float] = {}
-    for row in rows:
-        serial = int(row["subject"])
-        if int(row["kind"]) == kinds.E_MOBILISED:
-            mobilised[serial] = row
-        elif int(row["kind"]) == kinds.E_ARRIVED and serial in mobilised:
-            troops[serial] = troops.get(serial, 0.0) + round(float(row["value"]))  # as each arrival is reported
-    for serial, size in troops.items():
-        row = mobilised[serial]
+    for force in (one for one in read_forces(rows).values() if one.arrivals):
+        row, size = force.raised, sum(round(float(one["value"])) for one in force.arrivals)  # as each arrival is reported
         key = _numbered(seen, (FORCE, names.organisations[row["organisation"]], names.states[row["who"]]), int(row["day"]))
-        yield key, Fact("sent", day=int(row["day"]), size=size)
+        yield key, Fact("sent", day=int(row["day"]), size=float(size))
 
 
-def _changes(rows: list[np.record], names: Names) -> Iterator[tuple[Key, Fact]]:
+def _changes(rows: np.ndarray, names: Names) -> Iterator[tuple[Key, Fact]]:
     """Yield amendments and transfers of land in date order, so that the last one of each stands."""
     for row in rows:
         kind, day, detail, value = int(row["kind"]), int(row["day"]), int(row["detail"]), float(row["value"])

@@ -10,7 +10,7 @@ import numpy as np
 
 from sim.narration.appeals import AppealSummary
 from sim.narration.course_notes import GOES
-from sim.narration.events import VOTE_RESULTS
+from sim.narration.crises import OF_A_FORCE, rows_before
 from sim.narration.names import state_in_sentence
 from sim.narration.narrator import Narrator
 from sim.narration.phrases import ONE_WITHDRAWN
@@ -52,9 +52,6 @@ OF_AN_APPEAL = frozenset({
     kinds.E_HOST_REFUSED, kinds.E_MANDATE_GRANTED, kinds.E_MANDATE_REFUSED, kinds.E_WITHDRAWN, kinds.E_INSISTED, kinds.E_TABLED,
     kinds.E_UPHELD, kinds.E_REJECTED,
 })  # fmt: skip
-OF_A_FORCE = (
-    kinds.E_MOBILISED, kinds.E_CONTRIBUTION_REFUSED, kinds.E_ARRIVED, kinds.E_HALF_STRENGTH, kinds.E_LEAVING, kinds.E_GONE,
-)  # fmt: skip
 NOBODY_CAME = translatable({
     Ground.STAYED_HOME: "no member sends troops to {who} after all, and the decision of {whose} is not carried out",
     Ground.OVERTAKEN: "no troops reach {who}: the crisis ends first, and {whose} calls its force off",
@@ -152,25 +149,16 @@ class MatterGrouper:
         }
         """The members of each organisation that has a single army."""
         self.said: set[tuple[int, int]] = set()
+        """The (kind, crisis serial) pairs already reported, of kinds shown once per crisis: its end, or the lack of an appeal."""
         self.patrons: set[tuple[int, int]] = set()
         """The crises in which a patron has sent troops of its own, each with that state."""
-        """The (kind, crisis serial) pairs already reported, for kinds shown once per crisis: its end, or the lack of an appeal.
-        """
-        if world is not None:
-            self.note_open_crises(world)
+        for row in rows_before(world) if world is not None else ():
+            if row.kind == kinds.E_CRISIS_OPENED:
+                self.note_crisis(row)
 
-    def note_open_crises(self, world: World) -> None:
-        """Note the crises that are open at a late start, as if their first rows had been read."""
-        for crisis in world.crises[world.crises["stage"] == kinds.CRISIS_OPEN]:
-            row = np.zeros(1, world.chronicle.dtype).view(np.recarray)[0]
-            row.day, row.kind, row.organisation = crisis["opened"], kinds.E_CRISIS_OPENED, -1
-            row.who, row.whom, row.subject = crisis["target"], crisis["aggressor"], crisis["serial"]
-            row.detail, row.value = crisis["kind"], crisis["intensity"]
-            self.note_crisis(row, int(crisis["event"]))
-
-    def note_crisis(self, row: np.record, event: int) -> None:
+    def note_crisis(self, row: np.record) -> None:
         """Note the opening of a crisis, and the kind of territory that its scripted event gives it."""
-        self.crises[int(row.subject)] = row
+        self.crises[int(row.subject)], event = row, int(row.event)
         if row.whom < 0 and event in self.off_land:
             self.elsewhere.add(int(row.subject))
         if event in self.counterattacks and row.whom >= 0 and not self.narrator.is_within_war(row):
@@ -347,7 +335,7 @@ class MatterGrouper:
         if self.event is None or self.event.day != row.day or int(row.kind) not in self.brought:
             return False
         if row.kind == kinds.E_CRISIS_OPENED:
-            self.note_crisis(row, self.place)
+            self.note_crisis(row)
         elif row.kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME):
             self.over.setdefault(int(row.subject), int(row.day))
         if row.kind in TOGETHER:
@@ -356,12 +344,10 @@ class MatterGrouper:
 
     def take_appeal(self, row: np.record) -> bool:
         """Process a row about help in a crisis. Return False if the motion is about something else."""
-        kind, serial = int(row.kind), int(row.subject)
+        kind, serial, crisis = int(row.kind), int(row.subject), int(row.crisis)
         if kind == kinds.E_INADMISSIBLE and row.detail == kinds.HEARD_ELSEWHERE:
             return False  # the appeal is before the other organisation
-        ruling = self.rulings.get(serial) if kind in (*VOTE_RESULTS, kinds.E_WITHDRAWN) else None
-        crisis = int(ruling.ruling.crisis) if ruling is not None else serial
-        if crisis <= 0 or crisis not in self.crises:
+        if crisis not in self.crises:
             return False
         if kind == kinds.E_APPEAL:  # a state that has asked once is not said to have kept silent
             self.said.add((kinds.E_NO_APPEAL, crisis))
@@ -371,7 +357,7 @@ class MatterGrouper:
             matter = self.add(row, is_open=True)
             matter.appeal = AppealSummary(crisis, row, self.names, self.language)
         assert matter.appeal is not None
-        if kind == kinds.E_WITHDRAWN and ruling is not None:
+        if kind == kinds.E_WITHDRAWN and (ruling := self.rulings.get(serial)) is not None:
             motion, states = (int(ruling.ruling.organisation), int(ruling.ruling.matter)), range(len(self.names.states))
             matter.appeal.vetoes[serial] = [state for state in states if self.law.can_block(*motion, state)]
         if matter.is_open:
@@ -398,6 +384,8 @@ class MatterGrouper:
         if row.kind == kinds.E_MOBILISED:
             self.forces[int(row.subject)] = (int(row.organisation), int(row.who))
             self.add(row, is_open=True).unions = {state: union for union, members in self.armies.items() for state in members}
+        elif row.kind in (kinds.E_RAPID_FORCE_FIRST, kinds.E_BROUGHT_HOME):
+            self.add(row)
         elif row.kind == kinds.E_ARRIVED and matter is not None:
             matter.rows.append(row)
         elif row.kind in (kinds.E_CONTRIBUTION_REFUSED, kinds.E_LEAVING) and matter is not None:
@@ -416,12 +404,8 @@ class MatterGrouper:
 
     def take_absence(self, matter: Matter, gone: np.record) -> bool:
         """Word why a force that is `gone` never came. Return False if some of it did."""
-        recalled = (matter.setbacks or [gone])[-1].day
-        is_over = any(
-            matter.day <= day <= recalled and self.crises[crisis].who == gone.who
-            for crisis, day in self.over.items()
-            if crisis in self.crises
-        )
+        ended = self.over.get(int(matter.rows[0].crisis))
+        is_over = ended is not None and bool(ended <= (matter.setbacks or [gone])[-1].day)
         refusal = matter.refusal = refusal_of(force=[*matter.rows, *matter.setbacks, gone], is_over=is_over)
         if refusal is not None:
             template, states = NOBODY_CAME[refusal.ground], refusal.state_names(self.names, self.language)

@@ -40,8 +40,11 @@ Asked = Mapping[int, str]
 NOTHING_KNOWN: Asked = MappingProxyType({})
 
 
-Row = namedtuple("Row", [field.name for field in CHRONICLE.fields])  # type: ignore[bad-class-definition]
-"""A chronicle row as Python values. Field access on a NumPy record is about a hundred times slower."""
+Row = namedtuple("Row", [field.name for field in CHRONICLE.fields], defaults=(0, 0, -1))  # type: ignore[bad-class-definition]
+"""A chronicle row as Python values. Field access on a NumPy record is about a hundred times slower.
+
+By default it has no `crisis`, `motion` or `event`.
+"""
 
 
 class EventContext(NamedTuple):

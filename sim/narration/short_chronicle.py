@@ -93,11 +93,8 @@ class ShortChronicler(Chronicler):
         elif kind == kinds.E_DISPUTE_OPENED:  # the clash that opens a dispute has changed something
             same = (row.day, row.who, row.whom)
             self.minor |= {serial: False for serial, one in self.crises.items() if (one.day, one.who, one.whom) == same}
-        elif kind in GRAVE:
-            ruling = self.rulings.get(subject) if kind == kinds.E_UPHELD else None
-            self.grave.add(subject if ruling is None else int(ruling.ruling.crisis))
-        elif kind in (kinds.E_APPEAL, kinds.E_ANSWERED) and row.detail in kinds.TROOPS:
-            self.grave.add(subject)
+        elif kind in GRAVE or (kind in (kinds.E_APPEAL, kinds.E_ANSWERED) and row.detail in kinds.TROOPS):
+            self.grave.add(int(row.crisis))
         if kind == kinds.E_REELECTED:
             self.add(row)
         else:
@@ -111,7 +108,7 @@ class ShortChronicler(Chronicler):
             first = matter.rows[0]
             if first.kind == kinds.E_CRISIS_OPENED:
                 self.untitled.add(int(first.subject))
-            crisis = matter.appeal.crisis if matter.appeal else int(first.subject) if first.kind in OF_A_CRISIS else 0
+            crisis = int(first.crisis) if matter.appeal or first.kind in OF_A_CRISIS else 0
             if text := self.describe(matter):
                 self.held.append(Entry(matter, Line(matter.day, text), crisis if crisis in self.untitled else 0))
             while self.held and _year_of(self.held[0].line.day) + 1 < _year_of(matter.day):
@@ -163,9 +160,8 @@ class ShortChronicler(Chronicler):
             return self._is_minor(entry.crisis) or is_talk or appeal.organisation != self.focus
         if first.kind in VOTE_RESULTS and appeal is None and (ruling := self.rulings.get(int(first.subject))) is not None:
             return self._is_routine_motion(ruling.ruling)
-        if first.kind == kinds.E_DEAL and first.detail % deals.TERM_BASE in (deals.YES, deals.NO):
-            pending = [row for row, _ in self.rulings.values() if row.asked_on <= first.day <= row.day]
-            return bool(pending) and all(self._is_routine_motion(row) for row in pending)
+        if first.kind == kinds.E_DEAL and first.motion and (ruling := self.rulings.get(int(first.motion))) is not None:
+            return self._is_routine_motion(ruling.ruling)
         if first.kind == kinds.E_LEADER:
             return bool(entry.matter.text)
         return _is_remark(first) or first.kind in (kinds.E_EXERCISE, kinds.E_EXERCISE_BOYCOTTED, kinds.E_REELECTED)

@@ -70,10 +70,11 @@ def crisis_of_decisions(chunk: RunResults) -> np.ndarray:
     return _crises_with(chunk, decision_keys(chunk))
 
 
-def crisis_of_own_help(chunk: RunResults) -> np.ndarray:
-    """Return for each stored force the index of its crisis if it is a patron's own help, else -1."""
+def crisis_of_forces(chunk: RunResults, is_own_help: bool = False) -> np.ndarray:
+    """Return for each stored force the index of its crisis. It is -1 for a patron's own help or, with `is_own_help`, the rest."""
     forces = chunk.deployments[chunk.kept]
-    return np.where(forces["patron"] >= 0, _crises_with(chunk, np.nonzero(chunk.kept)[0] * SERIALS + forces["serial"]), -1)
+    found = _crises_with(chunk, np.nonzero(chunk.kept)[0] * SERIALS + forces["crisis"])
+    return np.where((forces["patron"] >= 0) == is_own_help, found, -1)
 
 
 def _crises_with(chunk: RunResults, wanted: np.ndarray) -> np.ndarray:
@@ -84,23 +85,6 @@ def _crises_with(chunk: RunResults, wanted: np.ndarray) -> np.ndarray:
     order = np.argsort(keys, kind="stable")
     found = order[np.searchsorted(keys, wanted, sorter=order).clip(max=len(keys) - 1)]
     return np.where(keys[found] == wanted, found, -1)
-
-
-def decision_of_forces(chunk: RunResults) -> np.ndarray:
-    """Return the index of the decision behind each stored force, matched by day, organisation, instrument and host; or -1."""
-    sending = np.flatnonzero(is_grant(chunk.rulings) & np.isin(chunk.rulings["instrument"], kinds.TROOPS))
-    fields = (chunk.rulings[name][sending].tolist() for name in ("day", "organisation", "instrument", "target"))
-    decisions: dict[tuple[int, ...], list[int]] = {}
-    for index, *key in zip(sending.tolist(), chunk.ruling_runs[sending].tolist(), *fields, strict=True):
-        decisions.setdefault(tuple(key), []).append(index)
-    forces = (chunk.deployments[name][chunk.kept].tolist() for name in ("decided", "organisation", "instrument", "host"))
-    keys = zip(np.nonzero(chunk.kept)[0].tolist(), *forces, strict=True)
-    return np.array([(decisions.get(key) or [-1]).pop(0) for key in keys], np.int64)
-
-
-def crisis_of_forces(chunk: RunResults) -> np.ndarray:
-    """Return for each stored force the index of its crisis if a council has sent it, else -1."""
-    return np.append(crisis_of_decisions(chunk), -1)[decision_of_forces(chunk)]
 
 
 def has_rapid_units(forces: np.ndarray) -> np.ndarray:
@@ -139,6 +123,6 @@ def answers(chunk: RunResults) -> Answers:
     arrived, rapid = (np.isin(np.arange(count), served[is_there & chosen]) for chosen in (True, has_rapid_units(forces)))
     days, is_half = np.full(count, np.nan), (served >= 0) & (forces["half_strength"] > 0)
     np.fmin.at(days, served[is_half], forces["half_strength"][is_half] - chunk.crises["opened"][served[is_half]])
-    helped = np.isin(np.arange(count), crisis_of_own_help(chunk)[is_there])
+    helped = np.isin(np.arange(count), crisis_of_forces(chunk, is_own_help=True)[is_there])
     sought = chunk.requests[np.arange(count), organisation]
     return Answers(organisation, sought, ruling, strongest(own(grants)), strongest(grants), arrived, helped, rapid, days)

@@ -128,7 +128,7 @@ def amendment_of(game: Game, serial: int) -> str:
 def ministers_vote(game: Game, seat: str, event: ChronicleEvent) -> str:
     """Return a sentence on how a seat's ministers voted on the motion that an event decides, or ""."""
     rulings = game.rulings if event.kind != ON_MOTIONS[0] else []
-    for vote in (vote for one in rulings if (one.serial, one.day) == (event.subject, event.day) for vote in one.votes):
+    for vote in (vote for one in rulings if one.serial == event.subject for vote in one.votes):
         if vote.state == seat and vote.chosen_by != kinds.DECIDERS[kinds.BY_PERSON] and vote.choice in MINISTERS_DID:
             return f" {translate(MINISTERS_DID[vote.choice], game.names.language)}"
     return ""

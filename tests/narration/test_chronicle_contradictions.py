@@ -26,7 +26,8 @@ def free():
 
 
 def row(kind, who, whom=None, *, day=0, subject=-1, detail=0, value=0.0, organisation=-1):
-    return (DAY + day, kind, free().names.state(who), free().names.state(whom), organisation, subject, detail, value)
+    state = free().names.state
+    return (DAY + day, kind, state(who), state(whom), organisation, subject, detail, value, max(subject, 0), 0, -1)
 
 
 def table(*rows):

@@ -7,8 +7,10 @@ import polars as pl
 import pytest
 
 from sim import lab
-from sim.narration.crises import council_of, decision_of_force, read_crisis, vote_bought
+from sim.narration.crises import read_crises, read_forces, sends_troops, vote_bought
 from sim.narration.crisis_story import deciding_votes
+from sim.narration.events import VOTE_RESULTS
+from sim.narration.facts import facts
 from sim.narration.front_captures import CAPTURES
 from sim.narration.short_chronicle import OF_A_ROUND
 from sim.rules.engine.run import Run
@@ -29,9 +31,7 @@ def histories(world):
 
 
 def records(start, events, rulings):
-    focus = int(start.space.world.now["focus"][0])
-    openings = (events[index] for index in np.flatnonzero(events["kind"] == kinds.E_CRISIS_OPENED))
-    return [read_crisis(one, council_of(one, events, rulings, focus), events, rulings) for one in openings]
+    return [*read_crises(events, rulings, int(start.space.world.now["focus"][0]))]
 
 
 @pytest.mark.parametrize("world", WORLDS)
@@ -59,8 +59,12 @@ def test_a_batch_s_columns_are_those_of_the_record(world, tmp_path):
 def test_each_force_has_its_own_decision_and_each_grant_of_troops_its_force(world):
     (start, runs), forces = histories(world), 0
     for events, rulings in runs.values():
-        found = [decision_of_force(row, rulings) for row in events[events["kind"] == kinds.E_MOBILISED]]
-        assert len({int(one.ruling.serial) for one in found if one is not None}) == len(found)
+        found = [
+            (force.crisis, *force.raised[["day", "organisation", "who", "detail", "event"]].item())
+            for force in read_forces(events).values()
+        ]
+        fields = ["crisis", "day", "organisation", "target", "instrument", "event"]
+        assert found == [one.ruling[fields].item() for one in rulings if sends_troops(one) and one.ruling.last]
         assert all(bool(one.forces) == (one.granted in kinds.TROOPS) for one in records(start, events, rulings))
         forces += len(found)
     assert forces > 5
@@ -86,6 +90,30 @@ def test_a_broken_promise_buys_no_vote():
                 is_broken = (deal["subject"], deal["whom"]) in broken[["subject", "who"]].tolist()
                 fates.add((is_broken, vote_bought(deal, rulings) is not None))
     assert fates >= {(True, False), (False, True)} and (True, True) not in fates
+
+
+def test_rows_of_motions_and_deals_name_the_crisis_of_their_motion():
+    votes = 0
+    for events, rulings in (logs for world in WORLDS for logs in histories(world)[1].values()):
+        crises = {int(one.ruling.serial): int(one.ruling.crisis) for one in rulings}
+        for row in events[np.isin(events["kind"], (*VOTE_RESULTS, kinds.E_VOTE, kinds.E_WITHDRAWN))]:
+            assert row["crisis"] == crises[int(row["subject"])]
+        for deal in events[events["kind"] == kinds.E_DEAL]:
+            assert (deal["motion"] > 0) == (deal["detail"] % deals.TERM_BASE in (deals.YES, deals.NO))
+            if deal["motion"]:
+                assert deal["crisis"] == crises.get(int(deal["motion"]), deal["crisis"])
+                votes += deal["crisis"] > 0
+    assert votes
+
+
+def test_an_event_stands_for_its_crisis_whatever_it_does_first():
+    clash = "{crisis: {kind: border_clash, target: KGZ, by: UZB, intensity: 0.3}}"
+    event = f"{{at: 2023-05-01, title: Shots in the valley, do: [{{leader: {{state: KGZ, name: Someone}}}}, {clash}]}}"
+    start = build_at_start(load_text(f"format: 9\nextends: real-timeline\nstart: 2023-03-01\nevents:\n  shots: {event}\n"))
+    run = Run(start, 1)
+    events, _ = run.finish()
+    (fight,) = (one for one in facts(run.space.world, events, start.names).values() if one.event == "shots")
+    assert fight.text == "Shots in the valley"
 
 
 def test_the_engine_logs_a_day_s_captures_before_its_decisions():

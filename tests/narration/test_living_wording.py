@@ -27,7 +27,8 @@ def start():
 
 def row(kind, who, whom=None, *, day=0, subject=-1, detail=0, value=0.0, organisation=-1):
     state = start().names.state
-    return np.rec.array([(1, DAY + day, kind, state(who), state(whom), organisation, subject, detail, value)], dtype=ROW)[0]
+    values = (1, DAY + day, kind, state(who), state(whom), organisation, subject, detail, value, max(subject, 0), 0, -1)
+    return np.rec.array([values], dtype=ROW)[0]
 
 
 def chronicle(*rows, language="en"):

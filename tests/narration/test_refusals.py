@@ -57,6 +57,7 @@ def tutorial():
 def row_of(kind, who=0):
     row = np.zeros(1, tutorial().space.world.chronicle.dtype).view(np.recarray)[0]
     row.kind, row.day, row.who, row.whom, row.subject = kind, tutorial().scenario.span.first.toordinal(), who, -1, 1
+    row.crisis, row.event = 1, -1
     row.detail = kinds.UNREST if kind == kinds.E_CRISIS_OPENED else kinds.MATERIAL_AID
     return row
 

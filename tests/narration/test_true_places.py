@@ -51,7 +51,8 @@ def narrator(rows=(), world=None):
 
 def record(kind, who, whom=None, detail=0, subject=1, day=DAY):
     names = partitions()[0].start.names
-    return np.rec.array([(1, day, kind, names.state(who), names.state(whom), -1, subject, detail, 0.0)], dtype=ROW)[0]
+    values = (1, day, kind, names.state(who), names.state(whom), -1, subject, detail, 0.0, subject, 0, -1)
+    return np.rec.array([values], dtype=ROW)[0]
 
 
 def town(narrator, target, enemy=None, day=DAY):

@@ -17,9 +17,8 @@ from sim.experiments.batch.fronts.columns import front_columns
 from sim.experiments.batch.statistics import STATISTICS, members_at_end
 from sim.results.crisis_answers import (
     answers,
-    crisis_of_own_help,
+    crisis_of_forces,
     crisis_runs,
-    decision_of_forces,
     is_lost,
     was_adopted,
 )
@@ -210,11 +209,8 @@ def deployments(lived: RunResults, ids: Names) -> pl.DataFrame:
     run_of, _ = np.nonzero(lived.kept)
     rows = lived.deployments[lived.kept]
     ended = np.where(rows["left"] > 0, rows["left"], lived.runs["last_day"][run_of] + 1)
-    arrived, decision = rows["arrived"] > 0, decision_of_forces(lived)
-    event, crisis = (np.append(lived.rulings[name], -1)[decision] for name in ("event", "crisis"))
-    helped = crisis_of_own_help(lived)
-    is_own_help = helped >= 0
-    event[is_own_help], crisis[is_own_help] = lived.crises["event"][helped[is_own_help]], rows["serial"][is_own_help]
+    arrived, crisis, helped = rows["arrived"] > 0, rows["crisis"], crisis_of_forces(lived, is_own_help=True)
+    event = np.where(helped >= 0, np.append(lived.crises["event"], -1)[helped], rows["event"])
     columns: Columns = {
         **_belonging(lived, run_of),
         "organisation": words(rows["organisation"], ids.organisations),

@@ -142,15 +142,16 @@ class MilestoneReader:
                 if self.wars.get(script.event, row.day) != row.day:
                     yield self._move(script)
             elif row.kind == kinds.E_CRISIS_OPENED:
-                crises[row.subject] = cause or self._generated_crisis(row)
-                if cause is None:
-                    yield crises[row.subject]
+                own = cause if cause is not None and cause.row is not None and cause.row.subject == row.event else None
+                crises[row.crisis] = own or self._generated_crisis(row)
+                if own is None:
+                    yield crises[row.crisis]
             elif row.kind == kinds.E_LEADER and cause is None:
                 yield self._new_leader(row)
             elif row.kind in SEAT_CHANGES and row.who >= 0:
                 yield self._seat_change(row)._replace(event=cause.event if cause else "")
-            elif row.kind in (kinds.E_ANSWERED, kinds.E_OUTCOME) and row.subject in crises:
-                yield from self._result(row, crises[row.subject])
+            elif row.kind in (kinds.E_ANSWERED, kinds.E_OUTCOME) and row.crisis in crises:
+                yield from self._result(row, crises[row.crisis])
             elif row.kind in CAUSES and (row.kind != kinds.E_DISPUTE_SETTLED or row.subject < 0):
                 text = format_event(EventContext(row, self.names))
                 yield Milestone((CAUSES[row.kind], self._id(row.who), self._id(row.whom)), row.day, OTHER, text, text, row=row)

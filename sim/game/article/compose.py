@@ -147,18 +147,18 @@ def _record(stories: Stories) -> Iterator[Claim]:
 def _deadliest(stories: Stories, anchors: set[str]) -> Iterator[Claim]:
     """Yield the deadliest of all the conflicts on the page, given their anchors. One that goes on has no toll yet."""
     language, shown = stories.timeline.language, [one for one in stories.told if one.anchor in anchors and not one.is_peripheral]
-    worst = max(shown, key=lambda one: one.dead, default=None)
-    if worst is not None and worst.outcome is not None and worst.dead >= NAMED_CONFLICT:
-        is_open = any(one.outcome is None and one.ended is None and one.opened["detail"] in FOUGHT for one in stories.told)
-        name = stories.wording.crisis_name(worst.opened, worst.dead)
-        name, span = name[0].lower() + name[1:], years(worst.day, worst.outcome["day"])
-        dead, year = format_number(worst.dead, language), year_of(stories.timeline.last_day)
-        is_outdone = any(one.dead > worst.dead for one in stories.crises.by_serial.values())
+    worst = max(shown, key=lambda one: one.record.dead, default=None)
+    if worst is not None and worst.record.ending is not None and worst.record.dead >= NAMED_CONFLICT:
+        is_open = any(one.record.ended_on is None and one.record.kind in FOUGHT for one in stories.told)
+        name = stories.wording.crisis_name(worst.record.opening, worst.record.dead)
+        name, span = name[0].lower() + name[1:], years(worst.record.day, worst.record.ending["day"])
+        dead, year = format_number(worst.record.dead, language), year_of(stories.timeline.last_day)
+        is_outdone = any(one.record.dead > worst.record.dead for one in stories.crises.by_serial.values())
         if is_open and is_outdone:
             return
         key = "deadliest near" if is_outdone else "deadliest ended" if is_open else "deadliest"
         text = say(language, key, name=name, years=span, dead=dead, year=year)
-        yield Claim(text, serials([worst.opened, worst.outcome]), worst.anchor, name)
+        yield Claim(text, serials([worst.record.opening, worst.record.ending]), worst.anchor, name)
 
 
 def _ending(stories: Stories) -> Iterator[Claim]:

@@ -65,7 +65,7 @@ def passages(stories: Stories) -> list[Passage]:
     loose = _without_repeats(stories, loose)
     loose += _without_shuttling([one for one in stories.orders if stories.has_consequence(one, loose)])
     loose.sort(key=lambda item: (item.day, item.serial))
-    told = [story for story in stories.told if story.day <= end or story.dead >= NAMED_CONFLICT]
+    told = [story for story in stories.told if story.record.day <= end or story.record.dead >= NAMED_CONFLICT]
     found = [*_of_loose_items(stories, loose), *(one for story in told for one in _of_story(stories, story, loose))]
     found.sort(key=lambda one: (one.day, one.items[0].serial))
     return _with_effects_moved_up(stories, found)
@@ -199,8 +199,8 @@ def _items_of_story(story: Story) -> list[Item]:
         elif item.kind == kinds.E_GONE and (not found or item.day - found[-1].day > LATE_WITHDRAWAL):
             continue
         elif item.is_bought_vote and not any(one.kind == kinds.E_MOBILISED for one in story.items):
-            continue  # its row does not say which of the council's votes it was for
-        elif item.kind != kinds.E_NO_APPEAL or (not is_asked and story.dead >= NAMED_CONFLICT):
+            continue  # its sentence would not say which of the council's votes it was for
+        elif item.kind != kinds.E_NO_APPEAL or (not is_asked and story.record.dead >= NAMED_CONFLICT):
             found.append(replace(item, echoes=[]))
     return found
 

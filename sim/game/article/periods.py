@@ -121,11 +121,13 @@ def _themes(stories: Stories, days: range, told: list[Passage]) -> list[str]:
     if forces:
         mission = "defence of" if timeline.is_landless(host) else "operation"
         themes.append(say(language, mission, state=timeline.the_state(host, days[0])))
-    fights = [one for one in stories.told if one.day in days and one.dead >= NAMED_CONFLICT and host not in one.parties]
+    fights = [
+        one for one in stories.told if one.record.day in days and one.record.dead >= NAMED_CONFLICT and host not in one.parties
+    ]
     if fights := [
-        one for one in fights if not one.is_peripheral and any(roster.concerns(state, one.day) for state in one.parties)
+        one for one in fights if not one.is_peripheral and any(roster.concerns(state, one.record.day) for state in one.parties)
     ]:
-        row = max(fights, key=lambda one: one.dead).opened
+        row = max(fights, key=lambda one: one.record.dead).record.opening
         state, other = (timeline.the_state(row[side], int(row["day"])) for side in ("who", "whom"))
         is_between = other and row["detail"] in (kinds.AGGRESSION, kinds.BORDER_CLASH)
         at_home = "revolt" if timeline.is_landless(int(row["who"])) else "conflict"
@@ -140,6 +142,6 @@ def _themes(stories: Stories, days: range, told: list[Passage]) -> list[str]:
         themes.append(say(language, "reform"))
     crises = [one.story for one in told if one.story is not None]
     if not themes and crises:
-        worst = max(crises, key=lambda one: one.dead)
-        return [stories.wording.crisis_name(worst.opened, worst.dead)]
+        worst = max(crises, key=lambda one: one.record.dead)
+        return [stories.wording.crisis_name(worst.record.opening, worst.record.dead)]
     return themes or [say(language, "politics")]

@@ -38,8 +38,8 @@ def closed(text: str) -> str:
 
 def is_major(story: Story) -> bool:
     """Return whether a crisis gets a heading: many died, troops were sent, or it is a war that goes on."""
-    is_open_war = story.ended is None and story.opened["detail"] == kinds.AGGRESSION
-    return story.dead >= NAMED_CONFLICT or is_open_war or any(item.kind == kinds.E_MOBILISED for item in story.items)
+    is_open_war = story.record.ended_on is None and story.record.kind == kinds.AGGRESSION
+    return story.record.dead >= NAMED_CONFLICT or is_open_war or any(item.kind == kinds.E_MOBILISED for item in story.items)
 
 
 class Writer:
@@ -105,13 +105,15 @@ class Writer:
         return "" if is_silent or item.first["detail"] else item.matter.text.rstrip(".")
 
     def _headed(self, story: Story) -> Paragraph:
-        title = self._title(story) or self.wording.crisis_name(story.opened, story.dead, story.ended is not None)
-        when = (
-            years(story.day, story.ended)
-            if story.ended is not None
-            else say(self.language, "from year", year=years(story.day, story.day))
+        title = self._title(story) or self.wording.crisis_name(
+            story.record.opening, story.record.dead, story.record.ended_on is not None
         )
-        return Paragraph([], Claim(title, serials([story.opened])), when, story.anchor)
+        when = (
+            years(story.record.day, story.record.ended_on)
+            if story.record.ended_on is not None
+            else say(self.language, "from year", year=years(story.record.day, story.record.day))
+        )
+        return Paragraph([], Claim(title, serials([story.record.opening])), when, story.anchor)
 
     def _claims(self, passage: Passage) -> Iterator[Claim]:
         story = passage.story
@@ -119,18 +121,18 @@ class Writer:
             is_opening = story is not None and item is story.opening
             is_effect = passage.is_effect if place == 0 else item.kind not in (kinds.E_OUTCOME, kinds.E_GONE) and not is_opening
             if story is not None and is_opening and not item.narrative:
-                clauses = [self.wording.outbreak(story.opened)]
+                clauses = [self.wording.outbreak(story.record.opening)]
             else:
                 clauses = self.wording.clauses(item)
             first, *more = clauses
             may_recur = (item.kind == kinds.E_FAILED and not self.wording.proposed) or (
-                is_opening and story is not None and story.opened["detail"] == kinds.DISASTER
+                is_opening and story is not None and story.record.kind == kinds.DISASTER
             )
             is_repeat = item.is_repeat or (may_recur and first in self.wording.written)
             first = say(self.language, "again", text=first) if is_repeat else first
             if not (item.kind in UNDATED or item.matter.is_folded or item.is_bought_vote) or self.dater.previous is None:
                 is_exact = item.kind in EXACT or (
-                    story is not None and self._has_heading(story) and item.day >= story.day and item.kind != kinds.E_GONE
+                    story is not None and self._has_heading(story) and item.day >= story.record.day and item.kind != kinds.E_GONE
                 )
                 if item.kind == kinds.E_SIGNED and item.rows[-1]["day"] != item.day:
                     first = self.dater.dated_by_month(first, item.day)
@@ -143,7 +145,9 @@ class Writer:
             self.wording.proposed = self.stories.script.proposals(item)
             is_brief = story is not None and story.is_peripheral
             untold = [row for one in item.echoes if is_brief for row in one.rows]
-            events = serials([*item.rows, *item.covered, *untold, *([story.opened] if story is not None and is_opening else ())])
+            events = serials(
+                [*item.rows, *item.covered, *untold, *([story.record.opening] if story is not None and is_opening else ())]
+            )
             yield from (Claim(closed(text), events) for text in (first, *more))
             if item.echoes:  # the next date could seem to count from theirs
                 self.dater.change_subject()
@@ -152,11 +156,12 @@ class Writer:
             story is not None
             and passage.is_closing
             and not story.is_peripheral
-            and story.ended is None
-            and story.opened["detail"] in FOUGHT
+            and story.record.ended_on is None
+            and story.record.kind in FOUGHT
         ):
             yield Claim(
-                say(self.language, "goes on", date=long_date(self.language, self.timeline.last_day)), serials([story.opened])
+                say(self.language, "goes on", date=long_date(self.language, self.timeline.last_day)),
+                serials([story.record.opening]),
             )
 
     def _echoes(self, item: Item) -> Iterator[Claim]:

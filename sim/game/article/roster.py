@@ -1,10 +1,11 @@
 """Who belonged to the organisation and when, and which forces it sent."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 import numpy as np
 
 from sim.game.article.timeline import Timeline
+from sim.narration.crises import read_forces
 from sim.rules.vocab import kinds
 
 SEATED = (*kinds.IN, kinds.SUSPENDED)
@@ -26,27 +27,6 @@ class Spell:
     ended: np.record | None = None
 
 
-@dataclass
-class Force:
-    """A collective force: its mobilisation, the arrivals of its contingents, and its departure."""
-
-    raised: np.record
-    arrivals: list[np.record] = field(default_factory=list)
-    gone: np.record | None = None
-
-    @property
-    def troops(self) -> float:
-        """The troops that arrived."""
-        return sum(float(row["value"]) for row in self.arrivals)
-
-    def contingents(self) -> list[tuple[int, float]]:
-        """Return each sender of at least one soldier with its troops, largest first."""
-        sent: dict[int, float] = {}
-        for row in self.arrivals:
-            sent[int(row["who"])] = sent.get(int(row["who"]), 0.0) + float(row["value"])
-        return sorted(((state, troops) for state, troops in sent.items() if round(troops)), key=lambda one: -one[1])
-
-
 class Roster:
     """The memberships and forces of a timeline."""
 
@@ -64,17 +44,10 @@ class Roster:
             row for row in timeline.own(*STATUS_CHANGES) if row["who"] >= 0 and row["who"] not in self.own_governments
         ]
         self.spells = self._spells(timeline)
-        self.forces: dict[int, Force] = {}
+        self.forces = read_forces(timeline.rows)
         """The forces of every organisation, by serial."""
-        for row in timeline.rows:
-            if row["kind"] == kinds.E_MOBILISED:
-                self.forces[int(row["subject"])] = Force(row)
-            elif row["kind"] == kinds.E_ARRIVED and int(row["subject"]) in self.forces:
-                self.forces[int(row["subject"])].arrivals.append(row)
-            elif row["kind"] == kinds.E_GONE and int(row["subject"]) in self.forces:
-                self.forces[int(row["subject"])].gone = row
         self.operations = [
-            one for one in self.forces.values() if one.raised["organisation"] == timeline.focus and one.contingents()
+            one for one in self.forces.values() if one.raised["organisation"] == timeline.focus and one.contingents
         ]
         """The organisation's forces of which some troops arrived."""
         involved = {spell.state for spell in self.spells} | {

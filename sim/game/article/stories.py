@@ -93,8 +93,8 @@ class Stories:
         """Return the scripted events that set off an item's event, directly or not. A choice follows from its event."""
         found, event = {item.event} if item.kind == kinds.E_CHOSEN and item.rows else set(), item.event
         if item.kind == kinds.E_CRISIS_OPENED:
-            choices = (one for one in self.collector.items if one.day == item.day and one.kind == kinds.E_CHOSEN)
-            return {one.event for one in choices if any(body.key == "crisis" for body in self.script.applied(one))}
+            story = self.crises.by_serial[int(item.first["crisis"])]
+            return {int(item.first["event"])} if story.record.cause is not None and story.record.headline is None else set()
         seen = {event}
         while (event := self.narratives.trigger(event)) is not None and event not in seen:
             found.add(event)
@@ -191,32 +191,31 @@ class Stories:
 
     @staticmethod
     def _opens(item: Item, story: Story) -> bool:
-        if item.kind == kinds.E_HAPPENED:
-            return item.day == story.day and item.first["subject"] == story.event
-        return item.kind == kinds.E_CRISIS_OPENED and item.first["serial"] == story.opened["serial"]
+        rows = (story.record.opening, story.record.headline)
+        return any(row is not None and row["serial"] == item.first["serial"] for row in rows)
 
     def _is_notable(self, story: Story) -> bool:
         focus = self.timeline.focus
         acted = {int(item.first["organisation"]) for item in story.items if item.matter.appeal or item.kind == kinds.E_MOBILISED}
-        if story.opened["who"] < 0:
+        if story.record.target < 0:
             return False
         if story.is_peripheral:
             return focus in acted
         if any(one.kind in OF_AN_EXPEDITION and one.who in {*self.roster.circle, *self.players} for one in story.items):
             return True
-        if focus in acted or (story.dead >= 1.0 and story.parties & self.players) or story.dead >= GREAT_WAR:
+        if focus in acted or (story.record.dead >= 1.0 and story.parties & self.players) or story.record.dead >= GREAT_WAR:
             return True
-        is_near = bool(story.parties & self.roster.circle) and int(story.opened["subject"]) not in self.collector.elsewhere
-        is_war = story.opened["detail"] == kinds.AGGRESSION or (story.ended is None and story.opened["detail"] in FOUGHT)
+        is_near = bool(story.parties & self.roster.circle) and story.record.serial not in self.collector.elsewhere
+        is_war = story.record.kind == kinds.AGGRESSION or (story.record.ended_on is None and story.record.kind in FOUGHT)
         if self.roster.own_governments:  # a country's article leaves its alliance's small business to the alliance's
-            return is_near and (story.dead >= DEADLY or (is_war and story.ended is None))
-        return is_near and (bool(acted) or story.dead >= 1.0 or is_war)
+            return is_near and (story.record.dead >= DEADLY or (is_war and story.record.ended_on is None))
+        return is_near and (bool(acted) or story.record.dead >= 1.0 or is_war)
 
     def _file(self, item: Item) -> None:
         """Put an item that belongs to no crisis into its list, or drop it."""
         row, timeline = item.first, self.timeline
         if self.is_players(item):
-            is_kept = not item.is_bought_vote  # outside a crisis, its row does not say what the vote was on
+            is_kept = not item.is_bought_vote  # outside a crisis, its sentence would not say what the vote was on
         elif item.kind in AUTHORED:
             is_kept = self._is_relevant(item)
         elif self._is_routine(item):
@@ -276,7 +275,7 @@ class Stories:
             return not any(body.key == "vacancy" for one in recent for body in self.script.applied(one))
         if item.kind == kinds.E_DISPUTE_SETTLED:  # the reader has heard of a dispute only if it came to a crisis
             parties = {item.who, int(row["whom"])}
-            return not any(one.fighters == parties and one.day < item.day for one in self.crises.by_serial.values())
+            return not any(one.fighters == parties and one.record.day < item.day for one in self.crises.by_serial.values())
         return item.kind in (*OF_A_CRISIS, kinds.E_GONE) or (item.kind == kinds.E_RENEWED and row["who"] < 0)
 
     def _is_relevant(self, item: Item) -> bool:

@@ -41,8 +41,8 @@ def operations(stories: Stories) -> Section:
     timeline, language, rows = stories.timeline, stories.timeline.language, []
     for force in stories.roster.operations:
         raised, came = force.raised, serials(force.arrivals)
-        day, story = int(raised["day"]), stories.crises.story_of_force(int(raised["subject"]))
-        senders = [f"{timeline.state(state, day)} {format_number(troops, language)}" for state, troops in force.contingents()]
+        day, story = int(raised["day"]), stories.crises.by_serial.get(force.crisis)
+        senders = [f"{timeline.state(one.state, day)} {format_number(one.troops, language)}" for one in force.contingents]
         cells = (
             Claim(timeline.state(raised["who"], day), serials([raised]), story.anchor if story is not None else ""),
             _day(timeline, raised),

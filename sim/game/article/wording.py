@@ -281,13 +281,13 @@ class Wording:
     def _force(self, item: Item) -> list[str]:
         force = self.roster.forces[int(item.first["subject"])]
         item.rows[1:] = force.arrivals
-        if not (parts := force.contingents()):
+        if not (parts := force.contingents):
             refusal, names = item.matter.refusal, self.timeline.names.on(item.day)
             if refusal is not None and refusal.states:
                 return [self._say("stayed home", item, states=refusal.state_names(names, self.language))]
             key = "nobody went" if refusal is None else WITHOUT_NAMES[refusal.ground]
             return [self._say("raises" if force.gone is None else key, item)]
-        troops, senders = format_number(force.troops, self.language), [state for state, _ in parts]
+        troops, senders = format_number(force.troops, self.language), [one.state for one in parts]
         is_one_army = all(state in item.matter.unions or state in self.roster.own_governments for state in senders)
         names, organisation = self.timeline.names, int(item.first["organisation"])
         is_treaty = names.treaty(organisation, item.day, self.language) == names.called(organisation, item.day)
@@ -295,9 +295,9 @@ class Wording:
         sent = self._say(f"sent {variant}", item, troops=troops)
         if is_one_army or senders[0] in self.roster.own_governments:
             return [sent]
-        if len(parts) > MOST_SENDERS and parts[0][1] <= force.troops / 2:
+        if len(parts) > MOST_SENDERS and parts[0].troops <= force.troops / 2:
             return [self._say("sent widely", item, force=sent, n=len(parts))]
-        key = "sent alone" if len(parts) == 1 else "sent mostly" if parts[0][1] > force.troops / 2 else "sent jointly"
+        key = "sent alone" if len(parts) == 1 else "sent mostly" if parts[0].troops > force.troops / 2 else "sent jointly"
         return [
             self._say(key, item, force=sent, state=self._states(senders[:1], item.day), states=self._states(senders, item.day))
         ]

@@ -203,3 +203,10 @@ def next_month(day: int) -> int:
     """Return the ordinal of the first day of the following month."""
     today = date.fromordinal(day)
     return date(today.year + today.month // 12, today.month % 12 + 1, 1).toordinal()
+
+
+def chronicle_of(game: GamePosition) -> np.ndarray:
+    """Return the rows of a game's chronicle up to its position, as one array."""
+    return np.frombuffer(
+        b"".join(row.tobytes() for row in game.branch.events[: game.seen_events]), game.space.world.chronicle.dtype
+    )

@@ -43,12 +43,14 @@ def replays(
         try:
             if order_log.give(entry) is not None:
                 return False
-        except (KeyError, ValueError):  # the order names something that these rules do not have
+        except KeyError, ValueError:  # the order names something that these rules do not have
             return False
     _simulate_until(copy, setting, end.day)
     for world in (copy.world, expected.world):
         # Draining is bookkeeping of the caller: events of an order stay in the ring buffer until the next day.
         world.now["chronicle_seen"] = world.now["chronicle_drained"] = world.now["rulings_drained"] = 0
+        for field in ("crisis", "motion", "event"):  # they only help narrators, and an older save's checkpoints lack them
+            world.chronicle[field] = 0
         for name in DERIVED_TABLES:
             getattr(world, name).view(np.uint8)[...] = 0
     return bool(np.array_equal(copy.buffer, expected.buffer))

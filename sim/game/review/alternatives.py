@@ -8,7 +8,10 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple
 
+import numpy as np
+
 from sim.game.cards.declining import passed_over
+from sim.game.core.position import chronicle_of
 from sim.game.core.snapshot import Snapshot
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
@@ -65,7 +68,7 @@ class Difference(NamedTuple):
 
 def outcome_of(game: Game) -> Outcome:
     """Return the results of a game up to its present day."""
-    found = facts(game.space.world, game.branch.events[: game.seen_events], game.names, game.beginning.start.space.world)
+    found = facts(game.space.world, chronicle_of(game), game.names, game.beginning.start.space.world)
     for state in game.seats.people:
         found |= {(GOAL, state, goal.name): Fact(goal.result, size=goal.value) for goal in game.goals(state)}
     return Outcome(game.snapshot, found, {state: game.score(state) for state in game.seats.people})
@@ -172,10 +175,11 @@ class Alternatives:
         replay.live_to(game.day)
         names = game.names.without_renames().with_renames(replay.events)
         # The replay fixes the decisions. Its fights, death tolls and troop numbers are the model's, not the record's.
+        rows = np.array(replay.events, replay.space.world.chronicle.dtype)
         ends = {one.event: one.ended for one in occasions if one.ended and (one.end or one.first) < game.today}
         found = {
             key: fact._replace(size=0.0, value=ends.get(fact.event, HAPPENED) if key[0] == FIGHT else fact.value)
-            for key, fact in facts(replay.space.world, replay.events, names, game.beginning.start.space.world).items()
+            for key, fact in facts(replay.space.world, rows, names, game.beginning.start.space.world).items()
         }
         return Outcome(Snapshot(replay.space, names), match_fights(found, self.ministers.facts | self.yours.facts), {})
 

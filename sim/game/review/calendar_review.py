@@ -10,6 +10,7 @@ import numpy as np
 
 from sim.game.briefs.chapters import memory_of
 from sim.game.core.goals import Goal
+from sim.game.core.position import chronicle_of
 from sim.game.review.alternatives import is_traceable, leave_to_ministers
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of, reseeded_opening
@@ -18,6 +19,7 @@ from sim.game.view.appeals import Appeals
 from sim.game.view.calendar import AskView, Calendar, Outcomes
 from sim.game.view.calendar_records import offence_against
 from sim.game.view.wars import NightCall, Wars
+from sim.narration.crises import forces_in, rows_of
 from sim.narration.ruling_view import RulingView
 from sim.rules.vocab import calendars, kinds
 
@@ -215,15 +217,11 @@ def _choices(ruling: RulingView | None) -> dict[str, str]:
 
 
 def _arrivals(game: Game, seat: str) -> Counter[str]:
-    """Return the troops of each state that have arrived with a force that was mobilised for the seat during the crisis."""
-    forces, troops, first = set(), Counter[str](), crisis_day(game)
-    for event in game.events:
-        if event.day >= first and event.kind == kinds.EVENT_KINDS[kinds.E_MOBILISED] and event.who == seat:
-            forces.add(event.subject)
-        elif event.day >= first and event.kind == kinds.EVENT_KINDS[kinds.E_TROOPS_SENT] and event.whom == seat:
-            troops.update({event.who: round(event.value)} if event.who and event.organisation else {})  # a patron's own help
-        elif event.kind == kinds.EVENT_KINDS[kinds.E_ARRIVED] and event.subject in forces and event.who:
-            troops[event.who] += round(event.value)
+    """Return the troops of each state that have arrived with a force for the announced crisis, or that a patron has sent."""
+    crisis, events, troops = Calendar(game, seat).crisis(), chronicle_of(game), Counter[str]()
+    own_help = [row for row in rows_of(events, kinds.E_TROOPS_SENT, crisis) if row["organisation"] >= 0]
+    for row in (*(row for force in forces_in(crisis, events) for row in force.arrivals), *own_help):
+        troops[game.names.states[row["who"]]] += round(float(row["value"]))
     return troops
 
 

@@ -4,19 +4,19 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from sim.game.battles.battle_summary import Aftermath, aftermath, closed_row, ended_fights, fate_of, fates_of
+from sim.game.core.position import chronicle_of
 from sim.game.core.standing_orders import given
 from sim.game.readings import read_theatre
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
 from sim.game.view.calendar import Calendar
+from sim.narration.crises import forces_in
 from sim.narration.theatres import TheatreView
 from sim.rules.compiler import call
 from sim.rules.fights.setbacks import lose_security, shares_power
 from sim.rules.orders.troop_orders import theatre_of
-from sim.rules.vocab import calendars, kinds
+from sim.rules.vocab import calendars
 from sim.rules.vocab.theatre import GOVERNMENT_FALLEN
-
-MOBILISED, ARRIVED = kinds.EVENT_KINDS[kinds.E_MOBILISED], kinds.EVENT_KINDS[kinds.E_ARRIVED]
 
 
 class SecurityLoss(NamedTuple):
@@ -64,9 +64,8 @@ def account_of(game: Game, seat: str) -> CrisisAccount | None:
     if is_shared:
         places = world.theatre_places[slot]
         fates = tuple(fate_of(status, status) for status in places["status"][places["worth"] > 0.0].tolist())
-    opened, moved_on = (int(world.theatres[field][slot]) for field in ("opened", "moved_on"))
-    forces = {one.subject for one in game.events if one.kind == MOBILISED and one.who == seat and one.day >= opened}
-    was_helped = any(one.kind == ARRIVED and one.subject in forces and one.day <= moved_on for one in game.events)
+    arrivals = (row for force in forces_in(crisis, chronicle_of(game)) for row in force.arrivals)
+    was_helped = any(row["day"] <= world.theatres["moved_on"][slot] for row in arrivals)
     return CrisisAccount(
         read_theatre(game, world, slot, crisis), after, fates,
         _terms(given(game, crisis, seat), after), _loss(game, seat, slot, calendar.outcomes().security, has_fought_before),

@@ -8,7 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field, FiniteFloat
 
 from sim.game.storage.save_file import encode_json
 
-REVISION = 3
+REVISION = 4
 """The meaning of the stored fields. Raise it, and add a migration, when copying fields by name is not enough."""
 MOST_CHECKPOINTS = 50_000
 MOST_GOALS = 10_000

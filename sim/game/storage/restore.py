@@ -1,4 +1,4 @@
-"""Rebuild a game from a save of format 2 or 3. The past is read, not simulated; only the future uses the installed rules."""
+"""Rebuild a game from a save of format 2 or later. The past is read, not simulated; only the future uses the installed rules."""
 
 import json
 import zlib
@@ -31,6 +31,7 @@ from sim.game.storage.contents import (
 )
 from sim.game.storage.ledger_codec import decode_ledger
 from sim.game.storage.migration.ad70412 import MigrationAd70412
+from sim.game.storage.migration.before_links import MigrationBeforeLinks
 from sim.game.storage.migration.before_meters import MigrationBeforeMeters
 from sim.game.storage.migration.format2 import derive_standings, load_released_goals
 from sim.game.storage.migration.goals import add_goals
@@ -50,7 +51,9 @@ from sim.scenario.models.goals import GenericGoal, SavedScenario, generic_goals,
 from sim.scenario.reader.text_files import decoded
 from sim.scenario.record.late_start import build_at_start
 
-MIGRATIONS: dict[int, type[LayoutMigration]] = {1: MigrationAd70412, 2: MigrationBeforeMeters, REVISION: LayoutMigration}
+MIGRATIONS: dict[int, type[LayoutMigration]] = {
+    1: MigrationAd70412, 2: MigrationBeforeMeters, 3: MigrationBeforeLinks, REVISION: LayoutMigration,
+}  # fmt: skip
 """For each revision of the stored fields, the conversion to the installed one. Entries are never removed."""
 
 
@@ -145,6 +148,7 @@ class _Reader:
         course.events = [*parent.events[: shared["events"]], *self._rows("chronicle", stored.events)]
         rulings = zip(self._rows("rulings", stored.rulings), self._rows("ruling_votes", stored.votes), strict=True)
         course.rulings = [*parent.rulings[: shared["rulings"]], *(Ruling(*pair) for pair in rulings)]
+        self.migration.link(course.events, shared["events"], [one.ruling for one in course.rulings])
         course.samples = [*parent.samples[: shared["samples"]], *self._samples(stored, course)]
         course.tip = course.keyframes[-1]
         _check_checkpoints(course, self.game.first_day, branch.tip)

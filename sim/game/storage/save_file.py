@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 from sim.utils.atomic_files import write_atomically
 from sim.utils.input_files import note_input
 
-FORMAT = 5
+FORMAT = 6
 MAGIC = b"article4 saved game, format "
 LARGEST = 128 * 2**20
 """The most bytes in a file, and in its content once decompressed. The whole real timeline takes 11 MB decompressed."""
@@ -118,7 +118,7 @@ def _add_shared_orders(branches: list[Any], name: str) -> None:
         if isinstance(branch, dict) and "shared_orders" in branch:
             try:
                 branch["orders"] = branches[:number][branch["parent"]]["orders"][: branch.pop("shared_orders")] + branch["orders"]
-            except (IndexError, KeyError, TypeError):
+            except IndexError, KeyError, TypeError:
                 raise _damaged(name, f"branch {number} shares orders with a branch that is not there") from None
             total += len(branch["orders"])
             if total > MOST_ORDERS:

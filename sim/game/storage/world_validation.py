@@ -28,7 +28,7 @@ REFERENCES = {
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation clauses.organisation feuds.alliance""",
     "variables": "clauses.variable",
-    "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event",
+    "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event chronicle.event",
     "summit_motions": "calendar.plot",
     "chapters": "calendar.chapter calendar.tour",
     "disputes": "crises.dispute",

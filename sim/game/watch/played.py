@@ -2,24 +2,13 @@
 
 import numpy as np
 
+from sim.game.core.position import chronicle_of
 from sim.game.core.standing_orders import own_commands
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of
 from sim.game.watch.story import Morning, Story
-from sim.narration.crises import CrisisRecord
+from sim.narration.crises import CrisisRecord, rows_before
 from sim.rules.vocab import kinds
-from sim.rules.world.layout import World
-
-
-def _outbreaks_before(world: World, events: np.ndarray) -> np.ndarray:
-    """Return the rows of outbreak and appeal for the open crises that began before a game's log, as one from a bookmark has."""
-    logged, rows = events["subject"][events["kind"] == kinds.E_CRISIS_OPENED], []
-    for crisis in world.crises[(world.crises["stage"] == kinds.CRISIS_OPEN) & ~np.isin(world.crises["serial"], logged)]:
-        day, target, serial = crisis["opened"], crisis["target"], crisis["serial"]
-        rows.append((-1, day, kinds.E_CRISIS_OPENED, target, crisis["aggressor"], -1, serial, crisis["kind"], crisis["peak"]))
-        if crisis["appeal"] == kinds.APPEAL_ASKED:
-            rows.append((-1, day, kinds.E_APPEAL, target, -1, crisis["organisation"], serial, crisis["sought"], 0.0))
-    return np.array(rows, events.dtype)
 
 
 class PlayedStory(Story):
@@ -33,16 +22,17 @@ class PlayedStory(Story):
         """The serials of the crises about which a player has been asked. They are shown, however grave they are."""
         self._today = self._read(game)
         world = game.space.world
-        events = np.frombuffer(b"".join(row.tobytes() for row in game.branch.events[: game.seen_events]), world.chronicle.dtype)
+        events = chronicle_of(game)
         self.focus, self.first_day, self.last_day = int(world.now["focus"][0]), since, game.day
         first = self.morning(since).space.world if earlier is None else world
-        self._before = _outbreaks_before(first, events) if earlier is None else earlier._before
-        events = np.concatenate((self._before, events))
+        self._before: np.ndarray = rows_before(first) if earlier is None else earlier._before
+        """Rows for the crises that were open at first. Those that began before a bookmark are not in the game's log."""
+        logged = events["crisis"][events["kind"] == kinds.E_CRISIS_OPENED]
+        events = np.concatenate((self._before[~np.isin(self._before["crisis"], logged)], events))
         super().__init__(
             game.setup.scenario, game.scenario, game.beginning.names, events, game.branch.rulings[: game.seen_rulings]
         )
-        is_open = first.crises["stage"] == kinds.CRISIS_OPEN
-        self._open_at_first: set[int] = {*first.crises["serial"][is_open].tolist()} if earlier is None else earlier._open_at_first
+        self._open_at_first: set[int] = {*self._before["crisis"].tolist()}
 
     def today(self) -> "PlayedStory":
         """Return the story of the same game at its present position."""

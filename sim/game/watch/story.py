@@ -8,7 +8,7 @@ from typing import NamedTuple
 import numpy as np
 
 from sim.game.watch.senders import with_senders
-from sim.narration.crises import CrisisRecord, council_of, is_about_troops, read_crisis
+from sim.narration.crises import CrisisRecord, is_about_troops, read_crises
 from sim.narration.invented_names import Name
 from sim.narration.script import WITHOUT_FIGHT
 from sim.rules.engine.run import Ruling
@@ -83,13 +83,8 @@ class Story(ABC):
     @cached_property
     def grave_crises(self) -> tuple[CrisisRecord, ...]:
         """The grave crises of the alliance in focus, in order of their outbreak."""
-        found = []
-        openings = (self.events[index] for index in np.flatnonzero(self.events["kind"] == kinds.E_CRISIS_OPENED))
-        for opening in filter(self._covers, openings):
-            episode = read_crisis(opening, council_of(opening, self.events, self.rulings, self.focus), self.events, self.rulings)
-            if self._is_shown(episode):
-                found.append(self.with_senders(episode))
-        return tuple(found)
+        records = read_crises(self.events, self.rulings, self.focus, self._covers)
+        return tuple(self.with_senders(one) for one in records if self._is_shown(one))
 
     def breaches(self, day: int, motion: int) -> dict[int, int]:
         """Return the states that broke their promise of a ballot on a motion decided on `day`, each with its creditor."""

@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from sim.narration.crises import rows_of
 from sim.narration.names import state_in_sentence
 from sim.narration.positions.reasons import usual_reason
 from sim.narration.sentences import sentence
@@ -65,9 +66,6 @@ def _decision(weighed: np.record, rows: np.recarray, names: Names) -> OwnHelp:
 
 
 def _event_of(crisis: int, rows: np.recarray, names: Names) -> str | None:
-    """Return the id of the event that opened a crisis: the last to happen before it on its day. A generated one has none."""
-    for opening in np.flatnonzero((rows["kind"] == kinds.E_CRISIS_OPENED) & (rows["subject"] == crisis)):
-        before = rows[:opening]
-        for event in before["subject"][(before["kind"] == kinds.E_HAPPENED) & (before["day"] == rows["day"][opening])][-1:]:
-            return names.events[event] if event < len(names.events) else None
-    return None
+    """Return the id of the event that opened a crisis. A generated one has none."""
+    events = (int(opening["event"]) for opening in rows_of(rows, kinds.E_CRISIS_OPENED, crisis))
+    return next((names.events[event] for event in events if 0 <= event < len(names.events)), None)

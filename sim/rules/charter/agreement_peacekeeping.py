@@ -32,7 +32,7 @@ def note_host_answer(world, organisation, crisis, consents):
         event,
         who=record.target,
         organisation=organisation,
-        subject=record.serial,
+        crisis=record.serial,
         detail=kinds.PEACEKEEPERS,
         value=record.intensity,
     )

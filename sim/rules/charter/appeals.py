@@ -69,7 +69,7 @@ def hear_appeal(world, crisis, organisation, sought):
         who=record.target,
         whom=record.aggressor,
         organisation=organisation,
-        subject=record.serial,
+        crisis=record.serial,
         detail=detail,
         value=record.intensity,
     )
@@ -159,7 +159,7 @@ def record_official_action(world, crisis, measure):
             who=record.target,
             whom=record.aggressor,
             organisation=record.organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=measure,
             value=float(unrequested_action_reason(world, crisis)),
         )
@@ -240,7 +240,7 @@ def log_answer(world, crisis, rung, verdict, reason, article):
             who=record.target,
             whom=record.aggressor,
             organisation=organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=reason,
             value=float(article),
         )
@@ -332,7 +332,7 @@ def conclude(world, crisis, granted):
             who=target,
             whom=record.aggressor,
             organisation=organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=measure,
             value=sought,
         )

@@ -99,7 +99,7 @@ def deploy(world, setting, motion, crisis):
             who=record.target,
             whom=record.aggressor,
             organisation=organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=instrument,
             value=planned,
         )
@@ -111,7 +111,7 @@ def deploy(world, setting, motion, crisis):
             who=record.target,
             whom=record.aggressor,
             organisation=arbiter,
-            subject=record.serial,
+            crisis=record.serial,
             detail=instrument,
             value=planned,
         )
@@ -253,6 +253,7 @@ def take_contribution(world, force, state, contributes_now, troops, probability)
             whom=deployment.host,
             organisation=deployment.organisation,
             subject=deployment.serial,
+            crisis=deployment.crisis,
             detail=deployment.instrument,
             value=contingent.asked,
         )
@@ -312,7 +313,7 @@ def muster(world, setting, force):
     if from_units > 0.0 and standing_force(world, organisation, instrument) != instrument:
         log_event(
             world, kinds.E_RAPID_FORCE_FIRST, who=deployment.host, organisation=organisation, subject=deployment.serial,
-            value=from_units,
+            crisis=deployment.crisis, value=from_units,
         )  # fmt: skip
 
 
@@ -329,6 +330,7 @@ def cancel_deployment(world, force):
         who=deployment.host,
         organisation=deployment.organisation,
         subject=deployment.serial,
+        crisis=deployment.crisis,
         detail=deployment.instrument,
     )
     crisis = crisis_slot(world, deployment.crisis)

@@ -218,6 +218,7 @@ def announce(world, motion, adopted, yes):
                     whom=proposal.target,
                     organisation=organisation,
                     subject=serial,
+                    crisis=proposal.crisis,
                     detail=vote.choice,
                     value=vote.probability,
                 )
@@ -228,6 +229,7 @@ def announce(world, motion, adopted, yes):
         whom=proposal.proposer,
         organisation=organisation,
         subject=serial,
+        crisis=proposal.crisis,
         detail=detail,
         value=value,
     )
@@ -274,7 +276,7 @@ def answer_crisis(world, setting, motion, crisis, adopted):
             event,
             who=record.target,
             organisation=proposal.organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=rung,
             value=record.intensity,
         )
@@ -299,7 +301,7 @@ def answer_crisis(world, setting, motion, crisis, adopted):
             kinds.E_AID,
             who=record.target,
             organisation=proposal.organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=rung,
             value=proposal.burden,
         )

@@ -109,7 +109,7 @@ def apply_official_decision(world, setting, question):
                 who=office,
                 whom=record.target,
                 organisation=record.organisation,
-                subject=record.serial,
+                crisis=record.serial,
                 detail=measure,
                 value=float(unrequested_action_reason(world, crisis)),
             )

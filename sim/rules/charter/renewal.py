@@ -96,7 +96,7 @@ def release_opponents(world: WorldRows, motion: int, force: int, is_adopted: boo
     for state in range(world.states.shape[0]):
         if world.votes[motion, state].choice == kinds.NO and world.contingents[force, state].troops > 0.0:
             if is_adopted:
-                log_event(world, kinds.E_GAVE_UP, who=state, whom=proposal.target, subject=proposal.crisis)
+                log_event(world, kinds.E_GAVE_UP, who=state, whom=proposal.target, crisis=proposal.crisis)
                 withdraw_contingent(world, force, state, contingents.AS_ORDERED)
             remember_leaving(world, force, state)
 
@@ -113,7 +113,8 @@ def settle_renewal(world: WorldRows, setting: SettingRows, motion: int, is_adopt
     if proposal.verdict != kinds.NO_VERDICT:
         log_event(
             world, kinds.E_MANDATE_RENEWED if is_adopted else kinds.E_MANDATE_NOT_RENEWED, who=deployment.host,
-            organisation=proposal.organisation, subject=proposal.serial, detail=proposal.crisis, value=float(days),
+            organisation=proposal.organisation, subject=proposal.serial, crisis=proposal.crisis, detail=proposal.crisis,
+            value=float(days),
         )  # fmt: skip
     release_opponents(world, motion, force, is_adopted)
     if is_adopted:

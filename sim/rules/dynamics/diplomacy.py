@@ -106,6 +106,7 @@ def cut_motion(world, setting, question):
             whom=decision.whom,
             organisation=decision.organisation,
             subject=decision.subject,
+            crisis=world.proposals[motion].crisis,
             detail=detail,
             value=burden,
         )
@@ -133,7 +134,7 @@ def withdraw_or_insist(world, question):
         who=decision.state,
         whom=proposal.target,
         organisation=proposal.organisation,
-        subject=proposal.crisis,
+        crisis=proposal.crisis,
         detail=proposal.instrument,
     )
 
@@ -159,6 +160,7 @@ def postpone(world, setting, question):
         whom=proposal.target,
         organisation=proposal.organisation,
         subject=proposal.serial,
+        crisis=proposal.crisis,
         detail=proposal.instrument,
         value=decision.value,
     )
@@ -241,7 +243,7 @@ def mediate(world, setting, question):
         who=decision.state,
         whom=record.target,
         organisation=decision.organisation,
-        subject=record.serial,
+        crisis=record.serial,
         detail=int(success),
         value=record.intensity,
     )

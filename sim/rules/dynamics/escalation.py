@@ -86,7 +86,7 @@ def change_course(world, setting, crisis, option, organisation=-1):
     else:
         return
     log_event(
-        world, event, who=record.aggressor, whom=record.target, organisation=organisation, subject=record.serial,
+        world, event, who=record.aggressor, whom=record.target, organisation=organisation, crisis=record.serial,
         detail=0 if event == kinds.E_CEASEFIRE_OFFERED else record.kind, value=record.intensity,
     )  # fmt: skip
 

@@ -134,7 +134,7 @@ def send_own_troops(world: WorldRows, setting: SettingRows, crisis: int, patron:
         world.states[patron].troops_abroad += troops
     count_troops(world, force)
     log_event(
-        world, kinds.E_TROOPS_SENT, who=patron, whom=record.target, organisation=record.organisation, subject=record.serial,
+        world, kinds.E_TROOPS_SENT, who=patron, whom=record.target, organisation=record.organisation, crisis=record.serial,
         value=troops,
     )  # fmt: skip
     part = min(1.0, troops / setting.parameters[0].first_echelon) * commitment_under(setting, caveat)
@@ -162,7 +162,7 @@ def take_patrons_answer(world: WorldRows, setting: SettingRows, question: int) -
         if fighters_sent(world, record, patron)[0] <= 0.0:
             log_event(
                 world, kinds.E_OWN_HELP_REFUSED, who=patron, whom=record.target, organisation=record.organisation,
-                subject=record.serial,
+                crisis=record.serial,
             )  # fmt: skip
         return
     has_price = option == SEND_AT_A_PRICE or (is_judged and not waives_price(world, setting, record, patron))
@@ -195,7 +195,7 @@ def take_hosts_answer(world: WorldRows, setting: SettingRows, question: int) -> 
             send_own_troops(world, setting, crisis, patron, troops, caveat=NO_CAVEAT)
     else:
         kind = kinds.E_ALLY_UNPAID if record.tired_ally > 0 else kinds.E_PRICE_REFUSED
-        log_event(world, kind, who=record.target, whom=patron, organisation=record.organisation, subject=record.serial)
+        log_event(world, kind, who=record.target, whom=patron, organisation=record.organisation, crisis=record.serial)
         if record.is_price_of_caveat == 0 and record.tired_ally == 0:
             world.positions[crisis, patron].asked_alone = UNPAID
         if staying >= 0:

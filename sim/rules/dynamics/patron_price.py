@@ -47,7 +47,7 @@ def ask_price(world: WorldRows, crisis: CrisisRow, patron: int, troops: float, p
         crisis.price, world.decisions[question].value, world.decisions[question].whom = price, troops, patron
         kind = kinds.E_ALLY_TIRED if crisis.tired_ally > 0 else kinds.E_PRICE_ASKED
         log_event(
-            world, kind, who=patron, whom=crisis.target, organisation=crisis.organisation, subject=crisis.serial, value=troops
+            world, kind, who=patron, whom=crisis.target, organisation=crisis.organisation, crisis=crisis.serial, value=troops
         )
 
 
@@ -63,7 +63,7 @@ def pay_price(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron:
     kind = kinds.E_CAVEAT_BOUGHT if crisis.is_price_of_caveat == 1 else kinds.E_HELP_BOUGHT
     kind = kinds.E_ALLY_KEPT if crisis.tired_ally > 0 else kind
     log_event(
-        world, kind, who=crisis.target, whom=patron, organisation=crisis.organisation, subject=crisis.serial, value=crisis.price
+        world, kind, who=crisis.target, whom=patron, organisation=crisis.organisation, crisis=crisis.serial, value=crisis.price
     )
 
 

@@ -52,7 +52,7 @@ def give_up_seat(world: WorldRows, setting: SettingRows, organisation: int, cris
     is_apart = seat.status != kinds.MEMBER or world.seats[organisation, enemy].status != kinds.MEMBER
     if world.states[state].played == 1 or (is_apart and not leaves):
         return
-    log_event(world, kinds.E_RUPTURE, who=state, whom=enemy, organisation=organisation, subject=crisis.serial)
+    log_event(world, kinds.E_RUPTURE, who=state, whom=enemy, organisation=organisation, crisis=crisis.serial)
     set_status(world, organisation, state, kinds.LEFT if leaves else kinds.FROZEN, kinds.E_LEFT if leaves else kinds.E_FROZE)
     if enemy == leading:
         alarm_members(world, setting, organisation, state)

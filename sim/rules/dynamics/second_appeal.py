@@ -37,7 +37,7 @@ def note_refusal(world: WorldRows, setting: SettingRows, crisis: CrisisRow) -> N
         target, loss = world.states[crisis.target], setting.parameters[0].second_refusal
         target.legitimacy = share(target.legitimacy - loss)
         charge_gauges(world, crisis.target, FULL * loss, 0.0)
-        log_event(world, kinds.E_REFUSED_AGAIN, who=crisis.target, organisation=crisis.organisation, subject=crisis.serial)
+        log_event(world, kinds.E_REFUSED_AGAIN, who=crisis.target, organisation=crisis.organisation, crisis=crisis.serial)
 
 
 @rule

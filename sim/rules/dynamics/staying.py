@@ -61,7 +61,7 @@ def log_own_troops(world: WorldRows, crisis: CrisisRow, patron: int, kind: int, 
     """Log that some of a patron's troops stay or are sent, unless they are less than one soldier."""
     if troops >= 1.0:
         log_event(
-            world, kind, who=patron, whom=crisis.target, organisation=crisis.organisation, subject=crisis.serial, value=troops
+            world, kind, who=patron, whom=crisis.target, organisation=crisis.organisation, crisis=crisis.serial, value=troops
         )
 
 

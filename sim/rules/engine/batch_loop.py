@@ -64,6 +64,7 @@ def open_row(kept, senders, run, event):
     else:
         row.organisation, row.instrument, row.host, row.patron = -1, kinds.NO_INSTRUMENT, event.whom, event.who
     row.serial, row.decided, row.planned = event.subject, event.day, event.value
+    row.crisis, row.event = event.crisis, event.event
     row.arrived, row.half_strength, row.left, row.gone, row.troops, row.rapid_force = 0, 0, 0, 0, 0.0, 0.0
     for state in range(senders.shape[1]):
         senders[run.deployments, state] = 0.0

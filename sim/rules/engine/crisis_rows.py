@@ -150,8 +150,7 @@ def note_causes(world: WorldRows, setting: SettingRows, harvested: Harvest, inde
 def note_crisis_event(world: WorldRows, setting: SettingRows, harvested: Harvest, number: int, event: ChronicleRow) -> None:
     """Record an event for which `is_about_crisis` holds in the row of its crisis."""
     is_new = event.kind == kinds.E_CRISIS_OPENED
-    serial = event.detail if event.kind == kinds.E_MANDATE_RENEWED or event.kind == kinds.E_MANDATE_NOT_RENEWED else event.subject
-    index = add_row(harvested, number, serial) if is_new else find_row(harvested, number, serial)
+    index = add_row(harvested, number, event.crisis) if is_new else find_row(harvested, number, event.crisis)
     if index < 0:
         return
     row = harvested.crises[index]

@@ -17,11 +17,15 @@ def _row(integers: tuple[str, ...], reals: tuple[str, ...] = (), keys: tuple[str
 
 
 DEPLOYMENT_ROW = _row(
-    ("serial", "organisation", "instrument", "host", "decided", "arrived", "half_strength", "left", "gone", "patron"),
+    (
+        "serial", "organisation", "instrument", "host", "decided", "arrived", "half_strength", "left", "gone", "patron", "crisis",
+        "event",
+    ),
     ("planned", "troops", "rapid_force"),
-)
+)  # fmt: skip
 """A force. For a `patron`'s own help, `organisation` is -1 and `serial` is that of the crisis; other forces have no patron (-1).
 
+`crisis` is the serial of the crisis for which it was sent, and `event` that crisis's scripted event if a council sent it.
 `rapid_force` is the part of a force for collective defence that consists of units of the rapid reaction force.
 """
 RUN_ROW = _row(

@@ -58,7 +58,7 @@ def close_theatre(world, setting, theatre, outcome):
     if contest.has_ceasefire == 1 and outcome != words.HELD_OUT and crisis >= 0:
         record = world.crises[crisis]
         log_event(
-            world, kinds.E_CEASEFIRE, who=record.aggressor, whom=target, subject=record.serial, detail=record.kind,
+            world, kinds.E_CEASEFIRE, who=record.aggressor, whom=target, crisis=record.serial, detail=record.kind,
             value=record.intensity,
         )  # fmt: skip
     log_event(
@@ -66,7 +66,7 @@ def close_theatre(world, setting, theatre, outcome):
         kinds.E_OUTCOME,
         who=target,
         whom=other,
-        subject=contest.crisis,
+        crisis=contest.crisis,
         detail=outcome,
         value=contest.dead + contest.civilians,
     )
@@ -112,7 +112,7 @@ def take_turn(world, setting, theatre, crisis):
         log_decisions(world, theatre, before)
     if contest.standoff != words.RUNNING and not was_paused:
         attacker = world.theatre_sides[theatre, words.CHALLENGER].state  # -1 for rebels, whoever is behind them
-        log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, subject=record.serial)
+        log_event(world, kinds.E_STANDOFF, who=attacker, whom=record.target, crisis=record.serial)
     report_losses(world, theatre)
     if contest.crisis == world.main_fight[0].crisis:
         lost = worth_occupied(world, theatre) if contest.is_front == 1 else ratio(contest.taken, contest.wanted)

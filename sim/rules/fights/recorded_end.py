@@ -149,7 +149,7 @@ def review_recorded_end(world: WorldRows, setting: SettingRows, theatre: int, cr
         return
     state = disowner_of_end(world, theatre)
     if state >= 0 and setting.history[0].mode == history.LIVING and is_conditioned(world, setting, crisis):
-        log_event(world, kinds.E_END_OPENED_BY_GOVERNMENT, who=crisis.target, whom=state, subject=crisis.serial)
+        log_event(world, kinds.E_END_OPENED_BY_GOVERNMENT, who=crisis.target, whom=state, crisis=crisis.serial)
         open_end(world, crisis)
         return
     recorded, event = setting.recorded[crisis.event], world.events[crisis.event]
@@ -183,6 +183,6 @@ def log_release(world: WorldRows, theatre: int, crisis: CrisisRow, kind: int, ti
     holder, challenger = world.theatre_sides[theatre, words.HOLDER], world.theatre_sides[theatre, words.CHALLENGER]
     odds = ratio(challenger.power, max(1.0, holder.power)) / exp(tilt)
     log_event(
-        world, kind, who=crisis.target, whom=challenger.state, subject=crisis.serial,
+        world, kind, who=crisis.target, whom=challenger.state, crisis=crisis.serial,
         detail=max(1, int(min(odds * exp(change), 1.0 / TINY) * words.THOUSANDTHS)), value=odds,
     )  # fmt: skip

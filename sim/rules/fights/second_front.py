@@ -41,5 +41,5 @@ def break_off_other_wars(world: WorldRows, setting: SettingRows, invasion: Crisi
             home.distant += RECALLED * abroad.men
             schedule_wakeup(world, ends_by)
             log_event(
-                world, kinds.E_CEASEFIRE_OFFERED, who=war.aggressor, whom=war.target, subject=war.serial, value=war.intensity
+                world, kinds.E_CEASEFIRE_OFFERED, who=war.aggressor, whom=war.target, crisis=war.serial, value=war.intensity
             )

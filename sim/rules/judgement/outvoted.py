@@ -32,6 +32,7 @@ def review_outvoted(world: WorldRows, setting: SettingRows, force: int) -> None:
             log_event(
                 world, kinds.E_OUTVOTED_LEAVING, who=state, whom=deployment.host, organisation=organisation,
                 subject=deployment.serial,
+                crisis=deployment.crisis,
             )  # fmt: skip
             move_by(world, organisation, state, kinds.GIVE_NOTICE, leaving)
         else:

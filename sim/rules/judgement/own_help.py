@@ -32,7 +32,7 @@ def judge_own_help(world: WorldRows, setting: SettingRows, crisis: int, patron: 
     vote.choice = kinds.YES if reluctance(world, crisis, patron) < vote.probability else kinds.NO
     vote.term_legality = min(0.0, vote.term_legality)  # the charter is no reason to act outside it
     log_event(
-        world, kinds.E_OWN_HELP_WEIGHED, who=patron, whom=record.target, organisation=record.organisation, subject=record.serial,
+        world, kinds.E_OWN_HELP_WEIGHED, who=patron, whom=record.target, organisation=record.organisation, crisis=record.serial,
         detail=1 + deciding_term(vote), value=vote.probability,
     )  # fmt: skip
     return (1 if vote.choice == kinds.YES else 0), vote.probability

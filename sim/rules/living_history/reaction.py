@@ -147,7 +147,7 @@ def react(world: WorldRows, setting: SettingRows, crisis: int, option: int) -> N
         return
     event = kinds.E_ATTACKER_WITHDREW if option == kinds.STAND_DOWN else kinds.E_ATTACKER_HELD
     log_event(
-        world, event, who=record.aggressor, whom=record.target, organisation=record.organisation, subject=record.serial,
+        world, event, who=record.aggressor, whom=record.target, organisation=record.organisation, crisis=record.serial,
         value=contest.feared,
     )  # fmt: skip
     if option == kinds.STAND_DOWN:

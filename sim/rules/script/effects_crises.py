@@ -178,7 +178,7 @@ def change_crisis(world, step, crisis, amount):
     elif step.op == MANDATE:
         record.mandated = 1
         log_event(
-            world, kinds.E_MANDATE_GRANTED, who=record.target, whom=record.aggressor, organisation=step.b, subject=record.serial
+            world, kinds.E_MANDATE_GRANTED, who=record.target, whom=record.aggressor, organisation=step.b, crisis=record.serial
         )
     elif in_force(world, step.a):
         offer_peacekeepers(world, step.a, crisis)
@@ -218,7 +218,7 @@ def cease_fire(world, first, second, ends):
                     kinds.E_CEASEFIRE,
                     who=record.aggressor,
                     whom=record.target,
-                    subject=record.serial,
+                    crisis=record.serial,
                     detail=record.kind,
                     value=record.intensity,
                 )

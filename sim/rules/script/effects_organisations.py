@@ -302,7 +302,7 @@ def propose(world, setting, line, event):
             who=record.target,
             whom=record.aggressor,
             organisation=organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=reason,
         )
     if reason != kinds.NO_REASON or (more.c >= 0 and crisis < 0):

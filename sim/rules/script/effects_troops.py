@@ -143,10 +143,10 @@ def send_troops(world: WorldRows, setting: SettingRows, line: int, amount: float
     serial = world.crises[crisis].serial if crisis >= 0 else 0
     if more.b == HOLDER:
         friend, enemy = target, attacker
-        log_event(world, kinds.E_TROOPS_SENT, who=state, whom=host, subject=serial, value=sent)
+        log_event(world, kinds.E_TROOPS_SENT, who=state, whom=host, crisis=serial, value=sent)
     else:
         friend, enemy = attacker, target
-        log_event(world, kinds.E_FIGHT_JOINED, who=state, whom=target, subject=serial, value=sent)
+        log_event(world, kinds.E_FIGHT_JOINED, who=state, whom=target, crisis=serial, value=sent)
     if friend >= 0:
         part = min(1.0, sent / p.first_echelon) * commitment_under(setting, more.c)  # no council has set a quota
         remember_troops(world, setting, crisis, host=friend, state=state, part=part)

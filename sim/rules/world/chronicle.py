@@ -9,24 +9,28 @@ MARGIN = 96
 
 @rarely_called
 @rule
-def log_event(world, kind, who=-1, whom=-1, organisation=-1, subject=0, detail=0, value=0.0):
-    """Append an event to the chronicle. If the ring buffer is full, fail the run instead of overwriting an event."""
+def log_event(world, kind, who=-1, whom=-1, organisation=-1, subject=0, detail=0, value=0.0, crisis=0, motion=0, event=-1):
+    """Append a row to the chronicle. If the ring buffer is full, fail the run instead of overwriting a row.
+
+    A row without a `subject` of its own has its `crisis` as the subject.
+    """
     now = world.now[0]
     size = world.chronicle.shape[0]
     if now.chronicle_written - now.chronicle_drained >= size:
         fail(world, kinds.CHRONICLE_OVERRUN)
         return
-    event = world.chronicle[now.chronicle_written % size]
+    row = world.chronicle[now.chronicle_written % size]
     now.chronicle_written += 1
-    event.serial = now.chronicle_written
-    event.day = now.day
-    event.kind = kind
-    event.who = who
-    event.whom = whom
-    event.organisation = organisation
-    event.subject = subject
-    event.detail = detail
-    event.value = value
+    row.serial = now.chronicle_written
+    row.day = now.day
+    row.kind = kind
+    row.who = who
+    row.whom = whom
+    row.organisation = organisation
+    row.subject = subject if subject != 0 else crisis
+    row.detail = detail
+    row.value = value
+    row.crisis, row.motion, row.event = crisis, motion, event
 
 
 @rule

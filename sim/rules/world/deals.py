@@ -9,9 +9,9 @@ from sim.rules.vocab.arithmetic import clamp, ratio, share
 from sim.rules.vocab.calendar import add_months
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.memberships import register_for_decay
-from sim.rules.world.pools import open_decision, proposal_slot
+from sim.rules.world.pools import deployment_slot, open_decision, proposal_slot
 from sim.rules.world.queries import is_member
-from sim.rules.world.row_types import SettingRows, WorldRows
+from sim.rules.world.row_types import PromiseRow, SettingRows, WorldRows
 
 MILLION = 1.0e6
 SMALLEST_ARMY = 1000.0
@@ -93,14 +93,22 @@ def set_term(world: WorldRows, setting: SettingRows, deal: int, side: int, term:
 
 
 @rule
+def crisis_of_promise(world: WorldRows, promise: PromiseRow) -> int:
+    """Return the serial of the crisis in which a vote or a contingent is promised, or 0."""
+    motion = proposal_slot(world, promise.subject) if is_vote(promise.term) else -1
+    force = deployment_slot(world, promise.subject) if promise.term == deals.TROOPS else -1
+    return world.proposals[motion].crisis if motion >= 0 else world.deployments[force].crisis if force >= 0 else 0
+
+
+@rule
 def log_deal(world: WorldRows, deal: int, event: int, who: int) -> None:
     """Log an event about a whole deal, with the party `who` as the acting state."""
-    record = world.deals[deal]
-    terms = world.promises[deal, deals.GIVE].term * deals.TERM_BASE + world.promises[deal, deals.GET].term
+    record, request = world.deals[deal], world.promises[deal, deals.GET]
+    terms = world.promises[deal, deals.GIVE].term * deals.TERM_BASE + request.term
     whom = record.taker if who == record.giver else record.giver
     log_event(
         world, event, who=who, whom=whom, organisation=record.organisation, subject=record.number, detail=terms,
-        value=record.money,
+        value=record.money, crisis=crisis_of_promise(world, request), motion=request.subject if is_vote(request.term) else 0,
     )  # fmt: skip
 
 

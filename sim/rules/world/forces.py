@@ -26,6 +26,7 @@ def order_home(world, force):
         who=deployment.host,
         organisation=deployment.organisation,
         subject=deployment.serial,
+        crisis=deployment.crisis,
         detail=deployment.instrument,
         value=deployment.troops,
     )
@@ -45,7 +46,7 @@ def log_return(world: WorldRows, force: int, troops: float) -> None:
     if deployment.organisation >= 0:
         log_event(
             world, kinds.E_GONE, who=deployment.host, organisation=deployment.organisation, subject=deployment.serial,
-            detail=deployment.instrument, value=troops,
+            crisis=deployment.crisis, detail=deployment.instrument, value=troops,
         )  # fmt: skip
         return
     for state in range(world.states.shape[0]):
@@ -60,7 +61,7 @@ def withdraw_contingent(world: WorldRows, force: int, state: int, reason: int) -
     stop_flow(world, force, state)
     if deployment.organisation < 0:
         log_event(
-            world, kinds.E_TROOPS_RETURNED, who=state, whom=deployment.host, subject=deployment.crisis, detail=reason,
+            world, kinds.E_TROOPS_RETURNED, who=state, whom=deployment.host, crisis=deployment.crisis, detail=reason,
             value=contingent.troops,
         )  # fmt: skip
     else:
@@ -102,7 +103,7 @@ def leave_force(world: WorldRows, force: int, state: int, kind: int, organisatio
     if deployment.stage == kinds.MOBILISING:
         contingent.answer, contingent.troops = 0, 0.0
     elif contingent.troops > 0.0 and (deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE):
-        log_event(world, kind, who=state, whom=deployment.host, organisation=organisation, subject=deployment.crisis)
+        log_event(world, kind, who=state, whom=deployment.host, organisation=organisation, crisis=deployment.crisis)
         withdraw_contingent(world, force, state, AS_ORDERED)
         if deployment.troops < 1.0:
             order_home(world, force)

@@ -191,8 +191,9 @@ def open_crisis(
                 end_hospitality(world, aggressor, target)
             world.now[0].theatre_due = min(world.now[0].theatre_due, world.now[0].day)
             log_event(
-                world, kinds.E_CRISIS_OPENED, who=target, whom=aggressor, subject=record.serial, detail=kind, value=intensity
-            )
+                world, kinds.E_CRISIS_OPENED, who=target, whom=aggressor, crisis=record.serial, detail=kind, value=intensity,
+                event=event,
+            )  # fmt: skip
             count_crisis(world, target)
             if is_caused_by_government(kind):
                 schedule_wakeup(world, world.now[0].day + 1)  # no appeal: the organisation takes it up itself
@@ -307,7 +308,7 @@ def end_crisis(world, crisis):
             who=record.target,
             whom=record.aggressor,
             organisation=record.organisation,
-            subject=record.serial,
+            crisis=record.serial,
             detail=record.kind,
             value=record.peak,
         )
@@ -386,6 +387,7 @@ def open_proposal(
                 whom=target,
                 organisation=organisation,
                 subject=proposal.serial,
+                crisis=crisis,
                 detail=instrument,
                 value=float(matter),
             )
@@ -508,8 +510,10 @@ def open_deployment(world, organisation, instrument, crisis, event, host, task, 
                 who=host,
                 organisation=organisation,
                 subject=deployment.serial,
+                crisis=crisis,
                 detail=instrument,
                 value=planned,
+                event=event,
             )
             return force
     fail(world, kinds.FULL_DEPLOYMENTS)

@@ -872,6 +872,9 @@ class ChronicleRow:
     subject: int
     detail: int
     value: float
+    crisis: int
+    motion: int
+    event: int
 
 
 class EventRow:

@@ -111,8 +111,8 @@ def test_a_save_with_any_damage_is_refused(whole, data):
     [
         (b"", "not a saved game"),
         (b"PK\x03\x04 something else entirely", "not a saved game"),
-        (b"article4 saved game, format 0\n" + bytes(100), "has save format 0; this version reads formats 1 to 5"),
-        (b"article4 saved game, format 6\n" + bytes(100), "has save format 6.*update Article 4"),
+        (b"article4 saved game, format 0\n" + bytes(100), "has save format 0; this version reads formats 1 to 6"),
+        (b"article4 saved game, format 7\n" + bytes(100), "has save format 7.*update Article 4"),
         (b"article4 saved game, format 1\n", "damaged or cut off"),
     ],
 )

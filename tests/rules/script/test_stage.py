@@ -48,10 +48,10 @@ def test_every_hook_hears_what_it_names_and_nothing_else(hook):
     play.fire(TODAY)
     for kind in range(1, len(kinds.EVENT_KINDS)):
         if kind != hook.kind:
-            call(log_event, play.world, kind, 0, 1, 0, 0, 0, 0.0)
+            call(log_event, play.world, kind, 0, 1, 0, 0, 0, 0.0, 0, 0, -1)
     heard(play)
     assert play.due("echo") > TODAY + 1000
-    call(log_event, play.world, hook.kind, 0, 1, 0, 0, max(0, hook.fixed), 0.0)
+    call(log_event, play.world, hook.kind, 0, 1, 0, 0, max(0, hook.fixed), 0.0, 0, 0, -1)
     heard(play)
     assert play.due("echo") == TODAY + 1
     play.fire(TODAY + 1)
@@ -99,7 +99,7 @@ def test_a_hooked_event_happens_once_unless_it_may_return():
         play = Play(f"  echo: {{on: leader_changed, once: {once}, {COUNT}}}\n")
         for day in (TODAY, TODAY + 10):
             play.fire(day)
-            call(log_event, play.world, kinds.E_LEADER, 0, -1, -1, 0, 0, 0.0)
+            call(log_event, play.world, kinds.E_LEADER, 0, -1, -1, 0, 0, 0.0, 0, 0, -1)
             heard(play)
             play.fire(day + 1)
         assert play.variable("count") == times

@@ -101,9 +101,9 @@ def test_a_full_chronicle_asks_to_be_drained_and_then_is_a_fault():
     for number in range(size):
         asked = call(must_drain, small.world)
         assert asked == (size - number < 96)
-        call(log_event, small.world, kinds.E_VOTE, -1, -1, -1, 0, 0, float(number))
+        call(log_event, small.world, kinds.E_VOTE, -1, -1, -1, 0, 0, float(number), 0, 0, -1)
     before = small.world.chronicle.copy()
-    call(log_event, small.world, kinds.E_VOTE, -1, -1, -1, 0, 0, -1.0)
+    call(log_event, small.world, kinds.E_VOTE, -1, -1, -1, 0, 0, -1.0, 0, 0, -1)
     assert small.world.now[0].fault == kinds.CHRONICLE_OVERRUN
     assert small.world.chronicle.tobytes() == before.tobytes()
 
@@ -125,7 +125,7 @@ def ruling(small):
 
 
 def event(small):
-    call(log_event, small.world, kinds.E_POLL, 1, -1, 0, 4, 0, 0.5)
+    call(log_event, small.world, kinds.E_POLL, 1, -1, 0, 4, 0, 0.5, 0, 0, -1)
     return (int(small.world.now[0].chronicle_written) - 1) % len(small.world.chronicle)
 
 

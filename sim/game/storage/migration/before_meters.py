@@ -9,7 +9,8 @@ from typing import Any
 from sim.game.cards.catalog import WORD
 from sim.game.cards.generic_cards import FoundCard
 from sim.game.cards.ledger import Fall, Ledger, Promise
-from sim.game.storage.migration.layout import LayoutMigration, Tables
+from sim.game.storage.migration.before_links import MigrationBeforeLinks
+from sim.game.storage.migration.layout import Tables
 from sim.rules.compiler import call
 from sim.rules.dynamics.stability import note_usual_levels
 from sim.rules.vocab import deals, history
@@ -20,7 +21,7 @@ LOSSES = {"threat": "coup", "home": "election", "trust": "overthrow", "fight": "
 """The present name of each former cause of a fall."""
 
 
-class MigrationBeforeMeters(LayoutMigration):
+class MigrationBeforeMeters(MigrationBeforeLinks):
     """The conversion of revision 2."""
 
     def convert(self, tables: Tables, space: StateBuffer) -> None:

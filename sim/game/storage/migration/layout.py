@@ -1,7 +1,7 @@
 """Copy saved tables into the installed layout, by the names of tables, fields and clauses."""
 
 import math
-from collections.abc import Container
+from collections.abc import Container, Sequence
 from typing import Any
 
 import numpy as np
@@ -137,6 +137,9 @@ class LayoutMigration:
 
     def ledger(self, ledger: Ledger, space: StateBuffer, state: int) -> None:
         """Convert a checkpoint's ledger of a state in place, together with the checkpoint's world."""
+
+    def link(self, events: Sequence[np.record], first: int, rulings: Sequence[np.record]) -> None:
+        """Complete in place a branch's `events` from index `first` on, with what only its earlier rows and `rulings` show."""
 
     def rows(self, name: str, content: bytes) -> np.ndarray:
         """Return saved rows of a log table (`chronicle`, `rulings` or `ruling_votes`) in the installed layout."""

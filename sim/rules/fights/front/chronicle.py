@@ -19,7 +19,7 @@ def log_capture(world: WorldRows, theatre: int, index: int) -> None:
         kinds.E_PLACE_FELL if place.has_fallen == 1 else kinds.E_PLACE_RETAKEN,
         who=world.theatre_sides[theatre, words.HOLDER].state,
         whom=world.theatre_sides[theatre, words.CHALLENGER].state,
-        subject=contest.crisis,
+        crisis=contest.crisis,
         detail=int(place.number),
         value=float(contest.event),
     )
@@ -30,7 +30,7 @@ def log_advance(world: WorldRows, theatre: int) -> None:
     """Log the attacker's furthest advance on a front that closes."""
     contest = world.theatres[theatre]
     holder, challenger = world.theatre_sides[theatre, words.HOLDER].state, world.theatre_sides[theatre, words.CHALLENGER].state
-    log_event(world, kinds.E_FRONT_CLOSED, who=holder, whom=challenger, subject=contest.crisis, value=contest.deepest)
+    log_event(world, kinds.E_FRONT_CLOSED, who=holder, whom=challenger, crisis=contest.crisis, value=contest.deepest)
 
 
 @rule
@@ -46,7 +46,7 @@ def log_side(world: WorldRows, theatre: int, side: int, kind: int, value: float)
     record, enemy = world.theatre_sides[theatre, side], world.theatre_sides[theatre, 1 - side].state
     reason = record.reason if record.is_led == 0 and kind != kinds.E_WAVE_ARRIVED and kind != kinds.E_CALLED_UP else 0
     reason = words.TO_HOLD if kind == kinds.E_WAVE_GATHERS and reason > words.TO_HOLD else reason
-    log_event(world, kind, who=record.state, whom=enemy, subject=world.theatres[theatre].crisis, detail=reason, value=value)
+    log_event(world, kind, who=record.state, whom=enemy, crisis=world.theatres[theatre].crisis, detail=reason, value=value)
 
 
 @rule

@@ -87,7 +87,7 @@ def review_allies(world: WorldRows, setting: SettingRows, theatre: int, crisis: 
                 ):
                     if not has_left:
                         log_event(
-                            world, kinds.E_GAVE_UP, who=state, whom=record.target, subject=record.serial, value=KILLED * lost
+                            world, kinds.E_GAVE_UP, who=state, whom=record.target, crisis=record.serial, value=KILLED * lost
                         )
                     bring_home(world, theatre, force, state, reason=contingents.AS_ORDERED)
                     has_left = True

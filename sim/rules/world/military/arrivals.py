@@ -51,11 +51,11 @@ def log_contingent(world: WorldRows, force: int, state: int, kind: int, troops: 
     deployment = world.deployments[force]
     if deployment.organisation < 0:
         own = kinds.E_TROOPS_ARRIVED if kind == kinds.E_ARRIVED else kinds.E_TROOPS_RETURNED
-        log_event(world, own, who=state, whom=deployment.host, subject=deployment.crisis, value=troops)
+        log_event(world, own, who=state, whom=deployment.host, crisis=deployment.crisis, value=troops)
     else:
         log_event(
             world, kind, who=state, whom=deployment.host, organisation=deployment.organisation, subject=deployment.serial,
-            detail=deployment.instrument, value=troops,
+            crisis=deployment.crisis, detail=deployment.instrument, value=troops,
         )  # fmt: skip
 
 
@@ -81,7 +81,7 @@ def log_half_strength(world: WorldRows, force: int) -> None:
             deployment.is_half_there = 1
             log_event(
                 world, kinds.E_HALF_STRENGTH, who=deployment.host, organisation=deployment.organisation,
-                subject=deployment.serial, value=float(day - deployment.decided),
+                subject=deployment.serial, crisis=deployment.crisis, value=float(day - deployment.decided),
             )  # fmt: skip
 
 

@@ -95,5 +95,8 @@ CHRONICLE = Table(
         integer("subject", "0..", "serial of the crisis, proposal or deployment, or the index of a base or event"),
         integer("detail", "", "a detail specific to the event kind: instrument, choice, reason or status"),
         real("value", "", "", "an amount: troops, support, intensity"),
+        integer("crisis", "0..", "serial of the crisis that it is about, or that its motion, force or deal serves; 0 for none"),
+        integer("motion", "0..", "for a deal on a vote, serial of the motion; otherwise 0"),
+        index("event", "for the opening of a crisis or the mobilisation of a force, the scripted event of the crisis"),
     ),
 )
