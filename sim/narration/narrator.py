@@ -6,7 +6,6 @@ from sim.narration.history_phrases import LEADER_CHANGE, MOTIVES, MOVED, OF_LIVI
 from sim.narration.leaders import Leaders
 from sim.narration.names import date_text, sentence_case
 from sim.narration.places import Places
-from sim.narration.script import effects_of
 from sim.narration.secretaries import Secretaries
 from sim.narration.sentences import EventContext, describe_event
 from sim.narration.war_fronts import follow_wars, front_words, has_other_war, open_wars
@@ -34,7 +33,7 @@ class Narrator:
 
     def __init__(self, scenario: Scenario, names: Names, seed: int, world: World | None = None) -> None:
         """Begin on the scenario's first day, or with the tables `world` of a later one."""
-        self.scenario, self.effects = scenario, effects_of(scenario, names)
+        self.scenario = scenario
         self.leaders = Leaders(scenario, names, seed, world)
         self.secretaries = Secretaries(scenario, names, self.leaders.inventor, world)
         self.places = Places(scenario, names, world)
@@ -42,8 +41,6 @@ class Narrator:
         """The latest risk that was weighed, followed by its motives or its cause."""
         self.wars: set[int] = set()
         """The scripted events that were weighed as wars."""
-        self.scripted_on = 0
-        """The last day on which a scripted event could open a crisis."""
         self._headlines: dict[tuple[int, str], int] = {}
         self._open_wars = {} if world is None else open_wars(world)
 
@@ -80,9 +77,8 @@ class Narrator:
             self.wars |= {int(row.subject)} if row.detail == history.WAR else set()
         elif kind in (kinds.E_ATTACK_MOTIVE, kinds.E_RISK_CAUSE):
             self.weighed.append(row)
-        elif kind in (kinds.E_HAPPENED, kinds.E_CHOSEN) and 0 <= row.subject < len(self.effects):
-            self.scripted_on = int(row.day) if self.effects[row.subject] & {"crisis", "if crisis"} else self.scripted_on
-            text = self._moved_war(context) if kind == kinds.E_HAPPENED else ""
+        elif kind == kinds.E_HAPPENED:
+            text = self._moved_war(context)
         elif kind in (kinds.E_CRISIS_OPENED, kinds.E_COUP_FAILED):
             text = self._outbreak(context)
         return text
@@ -101,7 +97,7 @@ class Narrator:
         is_weighed = (
             first is not None and first.day == row.day and first.subject < 0 and {first.who, first.whom} == {row.who, row.whom}
         )
-        if not is_weighed and self.scripted_on == row.day:
+        if row.event >= 0:
             return ""  # it may have places of its own
         text = self._placed(context) or describe_event(context)
         if not is_weighed:
