@@ -101,7 +101,7 @@ def chronicle(start: Start, seed: int, changed: Mapping[str, frozenset[int]]) ->
     ends = [run.last_day + 1] if start.agents else range(run.day + STRIDE, run.last_day + STRIDE + 1, STRIDE)
     for part in (part for end in ends for part in run.live(min(end, run.last_day + 1))):
         names = names.with_renames(part.events)
-        for place, (_, day, number, who, whom, organisation, subject, detail, _) in enumerate(part.events.tolist()):
+        for place, (_, day, number, who, whom, organisation, subject, detail, *_) in enumerate(part.events.tolist()):
             kind = EVENTS[number]
             if number in (kinds.E_HAPPENED, kinds.E_CHOSEN):
                 script, script_day = names.events[subject] if subject < len(names.events) else "", day
