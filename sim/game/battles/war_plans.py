@@ -195,7 +195,8 @@ class WarPlans:
         """Return what to expect after a plan, if no later order is given. All plans share their random numbers."""
         if plan not in self._outlooks:
             battle, space = self.battle, self.battle.with_orders(plan.orders)
-            if self._is_offered and self.fight.sides["is_led"][1 - battle.side]:  # forecasts hide a player's other orders
+            enemy = self.fight.sides["state"][1 - battle.side]
+            if self._is_offered and enemy >= 0 and space.world.states["played"][enemy]:  # forecasts hide a player's orders
                 space.world.theatres["offer"][battle.slot] |= 2 >> battle.side
             found = battle.fight._replace(space=space, is_spare=True).simulate()
             units = battle.space.world.formations[battle.slot]
