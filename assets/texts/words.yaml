@@ -9,7 +9,7 @@ Election: "A democracy votes at the end of each term, and earlier if discontent 
 Recorded course: "A state repeats its real leaders and upheavals until its regime, a fall or a turn between the powers differs, or it follows a patron that has left its own course. Time alone changes nothing."
 Recorded war: "A real war comes if its causes are there. It may come earlier or later than it did, or never."
 Estrangement: "A state's turn from a great power to its rival. An autocratic power may answer with a trade ban or with force."
-Trust: "The chance, in per cent, that any of your alliances sends troops if land that its treaty covers is attacked, after any ruling that this needs."
+Chance of help: "The chance, in per cent, that any of your alliances sends troops if land that its treaty covers is attacked, after any ruling that this needs."
 Influence: "Pays for answers, lobbying and deals. It grows by about {influence_income} a month up to a limit, and carries over, fading slowly."
 Money: "Your treasury for foreign policy. Cards count it in months of income. Each month, {treasury_loss} of what is unspent returns to the budget. A government that holds a whole budget spends its cash instead, counted in dollars."
 Deal: "An exchange between two states: money, aid or a promise for a vote, troops, a base or membership. Each offer uses one of a few visits, which return slowly. Cash moves only a member that is indifferent."

@@ -148,3 +148,13 @@ office_risks:
     title: "unpaid generals may take power"
     event: second-putsch
     options: [sign]
+  garrisons:
+    state: UNI
+    title: "Russia leaves unless its garrisons are beaten"
+    # A judgement: the Union's generals seldom win this war. Once Russia has left, the Union ends within days.
+    chance: "(0.8 if crisis_open(garrison-war) else 0) if member(RUS, USS) else 1"
+  succession:
+    state: UNI
+    title: "the presidency may pass to Russia's president"
+    event: presidency
+    options: [merge]

@@ -4,7 +4,7 @@ import re
 from datetime import date
 from functools import lru_cache
 
-from sim.gui.i18n import chosen, translate_term
+from sim.gui.i18n import chosen, translate, translate_term
 from sim.narration.names import sentence_case
 from sim.utils.dates import format_date
 from sim.utils.language.messages import Message
@@ -29,6 +29,11 @@ _format_cached = lru_cache(maxsize=20000)(format_date)
 def format_with_pattern(day: date | int, pattern: str) -> str:
     """Format a date or ordinal with one of the patterns in `LAYOUTS`."""
     return _format_cached(day, LAYOUTS[pattern], chosen["language"])
+
+
+def day_text(day: int) -> str:
+    """Format a day, or "open" if it is unset or in the far future."""
+    return short_day(day) if 1 <= day < 3_000_000 else translate("open")
 
 
 def short_day(day: date | int) -> str:

@@ -16,7 +16,6 @@ from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate, translate_term
 from sim.gui.place_names import localised_name, translated
-from sim.narration.events import ChronicleEvent
 from sim.rules.orders.order import Order
 from sim.rules.orders.prices import free_influence, free_money
 from sim.scenario.models.capitals import capital_on
@@ -144,10 +143,6 @@ class GameQueries:
         """Return the open decisions of the current player, soonest first. An observer has none."""
         return self.read("waiting", lambda: self.game.waiting(self.seat) if self.seat else [])
 
-    def events(self) -> list[ChronicleEvent]:
-        """What has happened so far."""
-        return self.read("events", lambda: list(self.game.events))
-
     def free(self) -> tuple[float, float]:
         """Return the influence points and million USD that the player has left after today's orders."""
         game = self.game
@@ -167,11 +162,11 @@ class GameQueries:
         found = self.read(("try", order), lambda: self.game.try_order(order))
         return translate_term(found.text) if found is not None else ""
 
-    def crisis_place(self, serial: int) -> int:
-        """The row of a crisis by its serial, -1 when it is gone."""
-        rows = self.snapshot.world.crises["serial"]
-        found = [place for place in range(len(rows)) if rows[place] == serial]
-        return found[0] if found and serial > 0 else -1
+    def outbreak_of(self, serial: int) -> int | None:
+        """Return the day on which a crisis began, or None if it is neither open nor in this game's log."""
+        crises = self.snapshot.world.crises[self.snapshot.open_rows("crises")]
+        logged = (one.day for one in self.game.events if (one.kind, one.subject) == ("crisis opened", serial))
+        return next(logged, next(iter(crises["opened"][crises["serial"] == serial].tolist()), None))
 
     def crisis_title(self, place: int) -> str:
         """Return the title of a crisis: its event's title, the two states that fight, or its kind and target."""

@@ -30,7 +30,7 @@ def language_name(code: str) -> str:
     """Return what a language calls itself, in English if the fonts cannot draw that, or its code if Babel does not know it."""
     try:
         locale = Locale.parse(code)
-    except (UnknownLocaleError, ValueError):
+    except UnknownLocaleError, ValueError:
         return code
     name = locale.get_language_name(code) or code
     return (locale.english_name or code) if ALPHABET.find_missing(name) else sentence_case(name)

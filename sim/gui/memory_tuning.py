@@ -41,7 +41,7 @@ def bound_heap() -> bool:
         return False
     try:
         mallopt = ctypes.CDLL(None).mallopt
-    except (OSError, AttributeError):
+    except OSError, AttributeError:
         return False
     return all([mallopt(MAPPED, LARGEST), mallopt(TRIM, KEPT), mallopt(ARENAS, 2)])
 
@@ -64,7 +64,7 @@ def release_memory() -> bool:
         advise.argtypes = (ctypes.c_void_p, ctypes.c_size_t, ctypes.c_int)
         trim(0)
         return all([advise(start, size, NOT_NEEDED) == 0 for start, size in untouched(COMPILER)])
-    except (OSError, AttributeError):
+    except OSError, AttributeError:
         return False
 
 

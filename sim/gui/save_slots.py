@@ -45,7 +45,7 @@ def cards_seen() -> tuple[str, ...]:
     """Return the cards dealt in the player's recent games, or none if the directory cannot be read."""
     try:
         return dealt_lately(save_folder())
-    except (OSError, SaveError):
+    except OSError, SaveError:
         return ()
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import date
+from functools import partial
 from pathlib import Path
 
 from sim.game.battles.battle import fights_of
@@ -23,13 +24,14 @@ from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.playing import play_screen
 from sim.gui.screens.flow.tutorial import begin
 from sim.gui.screens.flow.watching import WatchExits, load_history
-from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.screen import PlayScreen
+from sim.gui.screens.play.still import Still, StillScreen
 from sim.gui.screens.watch.beats import APPEAL, DEPLOYMENT, OUTCOME, ROLL_CALL
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.screen import WatchScreen
 from sim.gui.screenshot_games import ScreenshotRequest, advance_to, bookmark_in, card_game, date_in, game_of, with_seat_id
-from sim.gui.screenshot_subjects import DIALOGS, PANELS, open_place
+from sim.gui.screenshot_subjects import DIALOGS, open_place
 from sim.gui.settings import Settings
 from sim.gui.view_state import View
 from sim.utils.language.translation import require_language
@@ -182,7 +184,7 @@ def show_aftermath(app: App, wanted: ScreenshotRequest, about: str) -> None:
         story = story.today()
         for episode in story.episodes:
             if episode.serial in ended and (beat := EpisodeBeats(story, episode, app.ui.theme.palette_name).beat(OUTCOME)):
-                app.push(StillScreen(app, beat.stage, format_day(beat.day), ""))
+                app.push(StillScreen(app, partial(Still, beat.stage, format_day(beat.day))))
                 return
     raise ValueError(f"no fight of {state} ends before {game.today}")
 
@@ -236,7 +238,7 @@ SCREENS: dict[str, Shot] = {
 }
 PLACES: dict[str, Shot] = {
     **SCREENS,
-    **dict.fromkeys(("none", *PANELS, *DIALOGS, "council", "vote", "count", "decision", "handover"), show_game),
+    **dict.fromkeys(("none", *PANELS, *DIALOGS, "council", "crisis", "vote", "count", "decision", "handover"), show_game),
     "verdict": show_ending,
     "comparison": show_ending,
 }

@@ -5,17 +5,13 @@ from collections.abc import Sequence
 from sim.game.turns.memory import turn_of
 from sim.gui.game_reader import GameQueries
 from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.inspectors.history import TOPICS
+from sim.gui.screens.inspectors.registry import PANELS
 from sim.narration.crises import has_stands
 from sim.rules.charter.articles import ARTICLES
 
-PANELS = {
-    **{name: name for name in ("state", "crisis", "force", "organisation", "votes", "handbook", "tree", "charts")},
-    **{name: name for name in ("actions", "diplomacy", "convoys", "ledger")},
-    "agenda": "actions",
-}
-"""The panel of the map that each name opens."""
 DIALOGS = ("menu", "settings", "save", "load", "amend", "rules")
-NUMBERED = {"council": "motion", "vote": "ruling", "crisis": "crisis", "force": "force", "decision": "open decision"}
+NUMBERED = {"council": "motion", "vote": "ruling", "crisis": "crisis", "decision": "open decision"}
 """The panels whose subject is a serial number, with what it identifies."""
 MOST_LISTED = 10
 """The number of serial numbers that an error message offers. A long game has hundreds."""
@@ -28,13 +24,15 @@ def open_place(screen: GameScreen, name: str, about: str) -> None:
     check_subject(view, name, about)
     subject = _usual_subject(view, name) if not about or name == "count" else int(about) if name in NUMBERED else about
     if name in PANELS:
-        view.open(PANELS[name], subject)
+        view.open(name, subject)
     elif name in DIALOGS:
         view.dialog = (name, subject)
     elif name == "handover":
         view.handing = str(subject)
     elif subject is None:
         return
+    elif name == "crisis":
+        view.open(name, subject)
     elif name == "decision":
         view.present(next(turn_of(one) for one in view.waiting() if one.serial == subject))
     elif name == "council" and subject in view.motions():
@@ -53,7 +51,6 @@ def _usual_subject(view: GameQueries, panel: str) -> int | str | None:
         "amend": [view.focus],
         "council": sorted(view.motions(), key=lambda serial: view.motion(serial).organisation != view.focus),
         "crisis": [int(row["serial"]) for row in sorted(world.crises[open_rows("crises")], key=lambda row: -row["intensity"])],
-        "force": [int(row["serial"]) for row in world.deployments[open_rows("deployments")][::-1] if 1 <= row["stage"] <= 4],
         "vote": [ruling.serial for ruling in view.game.rulings[-1:]],
         "count": [int(one.ruling.serial) for one in view.game.branch.rulings[: view.game.seen_rulings][::-1] if has_stands(one)],
         "decision": [decision.serial for decision in view.waiting()],
@@ -84,6 +81,8 @@ def check_subject(view: GameQueries, panel: str, subject: str) -> None:
             raise ValueError(f"{subject} does not exist on {view.game.today}: choose another date with --day")
     elif panel == "handbook" and subject != "calendar":
         _check_name(subject, "articles", [article.label for article in ARTICLES])
+    elif panel == "history":
+        _check_name(subject, "topics", [*TOPICS])
     elif panel in NUMBERED:
         _check_serial(view, panel, subject)
 
@@ -109,11 +108,10 @@ def _check_serial(view: GameQueries, panel: str, subject: str) -> None:
 
 
 def _serials(view: GameQueries, panel: str) -> set[int]:
-    """Return the serial numbers that a panel accepts. Past crises and forces count, because their panels say that they ended."""
+    """Return the serial numbers that a panel accepts. A past crisis counts, because its scene shows the outcome."""
     if panel == "decision":
         return {decision.serial for decision in view.waiting()}
     if panel in ("council", "vote"):
         decided = {ruling.serial for ruling in view.game.rulings}
         return decided.union(view.motions()) if panel == "council" else decided
-    first_event = "crisis opened" if panel == "crisis" else "force mobilised"
-    return {event.subject for event in view.game.events if event.kind == first_event}
+    return {event.subject for event in view.game.events if event.kind == "crisis opened"}

@@ -75,6 +75,12 @@ class View(SavingState):
         """Ask for the council scene with a pending motion."""
         self.present(Turn(self.seat or "", VOTE, serial))
 
+    def show_force(self, serial: int) -> None:
+        """Ask for the scene of the crisis to which a force was sent, or else open its host's panel."""
+        forces = self.snapshot.world.deployments
+        crisis, host = forces[["crisis", "host"]][forces["serial"] == serial][0].tolist()
+        self.open(*(("crisis", crisis) if self.outbreak_of(crisis) else ("state", self.code(host))))
+
     # -- acting -------------------------------------------------------------------------------------------------------
     def give(self, order: Order) -> bool:
         """Give an order and return whether it was accepted. A refusal is shown with its charter article."""
@@ -128,7 +134,7 @@ class View(SavingState):
         self.leave()
         self.dialog = None
         self.messages.clear()
-        for typed in ("votes.words", "tree.words", "save.words"):
+        for typed in ("history.words", "history.date", "save.words"):
             self.app.ui.memory.pop(typed, None)
 
     def quit(self) -> None:

@@ -41,7 +41,7 @@ STARTS = [
         for language in ("en", "ru")
     ),
 ]
-PANELS = ("tree", "ledger", "state", "organisation", "votes", "vote", "diplomacy", "amend", "save", "load")
+PANELS = ("history:orders", "ledger", "state", "organisation", "history:votes", "vote", "diplomacy", "amend", "save", "load")
 
 
 def is_text(path):

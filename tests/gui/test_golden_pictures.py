@@ -24,7 +24,7 @@ SCREENS = {
     "council": ("2022-01-06", None, "council"),
     "state": ("2010-06-12", "KGZ", "state:KGZ"),
     "organisation": ("2010-06-12", None, "organisation"),
-    "votes": ("2015-01-01", "ARM", "votes"),
+    "votes": ("2015-01-01", "ARM", "history:votes"),
     "settings": ("1999-04-02", "UZB", "settings"),
     "handbook": ("1999-04-02", "UZB", "handbook:Treaty 4"),
 }

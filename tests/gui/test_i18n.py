@@ -85,7 +85,7 @@ def test_nothing_is_said_that_the_catalogues_do_not_know(tmp_path, monkeypatch):
     monkeypatch.setattr(translation.Language, "look_up", listening)
     game = Game.start(SIX, 3, {"ARD": "person"})
     stage = Stage(lambda app: GameScreen(app, game), language="ru")
-    for panel in sorted({*PANELS, "council"}):
+    for panel in sorted({*PANELS, "council", "crisis"}):
         screenshot.open_place(stage.app.top, panel, "")
         stage.step(count=2)
     stage.app.close()
@@ -121,7 +121,7 @@ def test_a_russian_game_says_nothing_in_english(tmp_path, monkeypatch):
     screen.beat = len(screen.round.beats)
     read("the council")
     stage.app.replace(screen := GameScreen(stage.app, game))
-    for panel in ("crisis", "votes", "actions", "tree", ""):
+    for panel in ("history", "actions", ""):
         screenshot.open_place(screen, panel, "")
         read(panel or "the map")
     stage.app.close()
@@ -211,9 +211,9 @@ def test_the_tooltip_of_a_disabled_widget_is_translated(draw, monkeypatch):
 
 
 def test_a_message_is_translated_by_its_template_and_arguments(in_russian):
-    refusal = Refusal("Charter 12", Message("{} is pressuring you", "Russia"))
-    assert refusal.text == "Russia is pressuring you (Charter 12)"
-    assert i18n.translate_term(refusal.text) == "Россия давит на вас (Устав 12)"
+    refusal = Refusal("Charter 12", Message("{} has a veto", "Russia"))
+    assert refusal.text == "Russia has a veto (Charter 12)"
+    assert i18n.translate_term(refusal.text) == "у России есть право вето (Устав 12)"
 
 
 def test_text_that_only_resembles_a_message_is_left_alone(in_russian):

@@ -87,7 +87,7 @@ def test_nothing_of_one_player_is_on_the_screen_that_is_handed_over():
     view = stage.app.top.view
     view.open("state", "VAL")
     view.tell("Valden has a secret.")
-    stage.ui.memory["votes.words"] = "secret"
+    stage.ui.memory["history.words"] = "secret"
     stage.step(count=2)
     assert stage.has("Valden has a secret.")
     view.handing = "COS"
@@ -98,7 +98,7 @@ def test_nothing_of_one_player_is_on_the_screen_that_is_handed_over():
     assert not view.stops_monthly and view.handing == "COS"
     stage.key("return")
     assert view.handing is None and view.seat == "COS" and view.panel == "" and not stage.has("Valden has a secret.")
-    assert "votes.words" not in stage.ui.memory
+    assert "history.words" not in stage.ui.memory
     stage.app.close()
 
 

@@ -84,7 +84,7 @@ def test_no_text_lies_on_another_or_beyond_its_part(stage, place):
     view.dialog = None
     screenshot.open_place(stage.app.top, place, "")
     stage.step(count=4)
-    assert view.panel or view.dialog or place == "force"
+    assert view.panel or view.dialog
     notes, seen = stage.ui.notes, 0
     for part in PARTS:
         ground = next((note.box for note in reversed(notes) if note.id == part and note.kind == "ground"), None)

@@ -3,7 +3,6 @@
 import pytest
 from gui.games import stage_on
 
-from sim.gui.screens.common.panel import headline
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 
 pytestmark = pytest.mark.extended
@@ -29,15 +28,6 @@ def test_what_opens_from_the_edge_shows_its_key(stage):
         stage.point(*stage.ui.place_of(f"open.{panel}").centre)
         assert stage.ui.hint(action) in stage.ui.texts()
         assert not stage.has("underlined words"), "nothing is underlined there"
-
-
-def test_a_long_headline_is_smaller_or_in_two_lines_but_whole(stage):
-    from sim.gui.kit.boxes import Box
-
-    stage.ui.notes.clear()
-    headline(stage.ui, Box(0, 0, 360, 60), "Fighters of the Islamic Movement of Uzbekistan enter Batken and take hostages")
-    said = [note.text for note in stage.ui.notes]
-    assert len(said) == 2 and not any(text.endswith("…") for text in said)
 
 
 def test_larger_text_keeps_its_middle():

@@ -16,8 +16,8 @@ from sim.gui.map.modes import MODES
 from sim.gui.scaling import usual_scale
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.common.icons import men
+from sim.gui.screens.common.vote_count import ballot_tip
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.voting.vote_count import ballot_tip
 from sim.rules.orders.order import Order
 from sim.rules.vocab import kinds
 

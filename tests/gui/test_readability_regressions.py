@@ -43,8 +43,9 @@ def test_a_force_in_place_stands_on_the_map(stage):
     is_arriving = contingents["complete"][contingents["troops"] > 0].max() > stage.app.top.view.game.day
     assert {note.text for note in marks} == {f"CSTO · {troops:,.0f}" + " · arriving" * bool(is_arriving)}
     stage.click(marks[0].id)
-    assert stage.app.top.view.panel == "force"
-    stage.app.top.view.leave()
+    stage.step(count=2)
+    assert stage.ui.place_of("still.back") and stage.has("Kazakhstan")
+    stage.key("escape")
     stage.step(count=2)
 
 
@@ -53,7 +54,7 @@ def test_bases_are_named_where_there_is_room(stage):
 
 
 def test_a_state_named_in_the_log_is_a_link(stage):
-    link = next(note.id for note in stage.ui.notes if note.id.startswith("log.state.") and note.text == "Kazakhstan")
+    link = next(note.id for note in stage.ui.notes if note.id.startswith("history.state.") and note.text == "Kazakhstan")
     stage.click(link)
     view = stage.app.top.view
     assert (view.panel, view.shown) == ("state", "KAZ")

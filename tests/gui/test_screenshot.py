@@ -79,7 +79,7 @@ def test_words_instead_of_a_picture_and_faults_in_a_line():
         ("council:999", "there is no motion 999 on "),
         ("vote:999", "there is no ruling 999 on "),
         ("crisis:-1", "there is no crisis -1 on "),
-        ("force:999", "there is no force 999 on "),
+        ("history:ZZZ", "there is no 'ZZZ' among the topics: all"),
         ("decision:999", "no state is played: name one with --as"),
     ],
 )
@@ -108,18 +108,18 @@ def test_an_organisation_is_refused_until_it_exists(real_timeline_view):
 
 
 def test_present_and_past_serial_numbers_are_accepted_only_by_their_own_panel(real_timeline_view):
-    view, seen = real_timeline_view, {"crisis": set(), "force": set(), "council": set()}
+    view, seen = real_timeline_view, {"crisis": set(), "council": set()}
     for year in range(1993, 2023):
         view.game.advance(date(year, 1, 7), answers=False)
-        for panel, table in (("crisis", "crises"), ("force", "deployments"), ("council", "proposals")):
+        for panel, table in (("crisis", "crises"), ("council", "proposals")):
             seen[panel].update(getattr(view.snapshot.world, table)["serial"][view.snapshot.open_rows(table)].tolist())
-    assert seen["crisis"] and seen["force"] and view.crisis_place(min(seen["crisis"])) < 0
+    assert seen["crisis"] and min(seen["crisis"]) not in view.snapshot.world.crises["serial"]
     seen["vote"] = {view.game.rulings[-1].serial}
     for panel, serials in seen.items():
         for serial in serials:
             check_subject(view, panel, str(serial))
-    with pytest.raises(ValueError, match=r"there is no force \d+ on 2022-01-07; the latest serial numbers are \d+"):
-        check_subject(view, "force", str(max(seen["crisis"])))
+    with pytest.raises(ValueError, match=r"there is no ruling \d+ on 2022-01-07; the latest serial numbers are \d+"):
+        check_subject(view, "vote", str(max(seen["crisis"])))
 
 
 def test_a_save_is_matched_with_a_scenario_given_by_its_path():

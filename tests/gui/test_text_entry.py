@@ -41,7 +41,7 @@ WRITTEN = {
 }
 """Letters that have ended programs."""
 MIXTURE = "²٣e\u0301👍🏽🇦🇲 שلا ქไ日\u00a0/\u202e\x00\ue000"
-FIELDS = {"opening.seed", "save.title", "amend.search", "log.search", "votes.search", "handbook.search", "tree.typed"}
+FIELDS = {"opening.seed", "save.title", "amend.search", "history.search", "handbook.search", "history.day"}
 
 
 @pytest.fixture(autouse=True)
@@ -65,16 +65,13 @@ def game():
 
 def field(stage, id: str) -> None:
     """Bring a field to the screen and click into it."""
-    screen, view = stage.app.top, stage.app.top.view
+    view = stage.app.top.view
     view.leave()
     view.dialog = {"save.title": ("save", None), "amend.search": ("amend", "CSTO")}.get(id)
-    panel = {"votes.search": "votes", "handbook.search": "handbook", "tree.typed": "tree"}.get(id)
+    panel = {"history.search": "history", "handbook.search": "handbook", "history.day": "history"}.get(id)
     if panel:
         view.open(panel)
-    screen.log.searching = False
     stage.step(count=3)
-    if id == "log.search":  # opened as a player does, so that no case depends on an earlier one
-        stage.click("log.find")
     stage.click(id)
 
 
@@ -172,13 +169,13 @@ def test_what_is_chosen_is_replaced_and_the_commands_go_by_letter_or_by_place():
 
 
 def test_a_command_writes_no_letter_under_a_russian_keyboard(game):
-    field(game, "log.search")
+    field(game, "history.search")
     game.key("ctrl+u")
     game.write("was")
     down, up = presses(ord("ф"), pygame.KMOD_LCTRL, pygame.KSCAN_A)
     game.step([down, pygame.event.Event(pygame.TEXTINPUT, text="ф"), up])  # so does SDL: no control letter is known for it
     game.write("is")
-    assert game.note("log.search").text == "is"
+    assert game.note("history.search").text == "is"
     game.key("ctrl+u")
 
 

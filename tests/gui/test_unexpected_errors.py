@@ -144,9 +144,9 @@ def test_an_ally_that_has_withdrawn_is_not_shown_the_fight():
     view = stage.app.top.view
     for seat, is_asked in (("NIC", True), ("CUB", False)):
         view.take_seat(seat)
-        view.open("crisis", 22)
+        view.open("actions", "forces")
         stage.step(count=2)
-        assert (stage.ui.place_of("crisis.fight") is not None) == is_asked
+        assert (stage.ui.place_of("actions.forces.fight.22") is not None) == is_asked
         view.present(turn := Turn(seat, PLAN, 22))
         assert (turn in view.schedule.waiting()) == is_asked
     stage.app.close()

@@ -14,8 +14,8 @@ from sim.experiments.batch.metadata_reader import read_summary
 from sim.game.article.appeals import WITHOUT_NAMES, _defeat
 from sim.game.article.phrases import PHRASES
 from sim.game.view.stakes import TITLES
+from sim.gui.screens.common.vote_count import GROUND_WORDS, verdict_label
 from sim.gui.screens.flow.ending_changes import RESULT_WORDS
-from sim.gui.screens.voting.vote_count import GROUND_WORDS, verdict_label
 from sim.gui.screens.watch.results import outcome_words
 from sim.narration.appeals import AppealSummary
 from sim.narration.chronicle import Chronicler

@@ -15,11 +15,13 @@ from sim.game.cards.hand import DealtCard, Offer
 from sim.game.cards.meters import unit
 from sim.game.view.calendar_cards import CalendarCards, describe_shifts
 from sim.game.view.cards import Cards, describe_cost_if_left, describe_outcomes
+from sim.game.view.convoys import Convoys
 from sim.game.view.council import Council
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.situation import format_money, format_points
 from sim.narration.names import sentence_case
 from sim.rules.vocab.cards import ASKED
+from sim.scenario.models.effects import choice_in
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import translate, translate_message
 
@@ -60,15 +62,41 @@ def _brief(cards: Cards, card: DealtCard, is_alone: bool, is_last: bool) -> Brie
         offers.sort(key=lambda offer: unit(cards.game.setup.seed, "order", card.name, offer.name))
     captions = {f"{card.name}:{offer.name}": _caption(cards, card, offer) for offer in offers}
     if_left = () if card.name.startswith(ASKED) else _if_left(cards, card)
-    if (is_alone or len(offers) < 2) and not card.name.startswith(ASKED):
+    is_repeated = [offer.name for offer in offers] == [card.entry.leave.answer]  # ministers would give the only answer
+    if (is_alone or len(offers) < 2) and not card.name.startswith(ASKED) and not is_repeated:
         title = translate("Leave it to your ministers" if is_last else "Leave the rest to ministers", language)
         leaving = Caption(title, "minus", if_left)
         captions["pass"] = with_goals(leaving, cards.goal_bearings(card.name, None), cards.game.names)
     return Brief(
         speaker_words(cards, card), card.say(card.entry.title), card.say(card.entry.text), translate("What do you do?", language),
         captions, speaker=card.entry.speaker.of or card.whom, card=card.name, quote=card.say(card.entry.speaker.line),
-        if_left=if_left,
+        if_left=if_left, note=_barred_answers(cards, card) if is_repeated else _idle_convoys(cards, card),
     )  # fmt: skip
+
+
+def _barred_answers(cards: Cards, card: DealtCard) -> str:
+    """Say why a card's other answers cannot be given today."""
+    barred = (
+        (card.say(one.entry.title), translate_message(one.refusal, cards.game.names.language))
+        for one in card.offers
+        if one.refusal
+    )
+    return " ".join(f"{title}: {reason.rstrip('.')}." for title, reason in barred)
+
+
+def _idle_convoys(cards: Cards, card: DealtCard) -> str:
+    """Count the seat's idle convoys if a choice of the scenario switches one of its supply lines on or off; else return ""."""
+    scenario, convoys = cards.game.scenario, Convoys(cards.game, cards.seat)
+    if not card.name.startswith(CHOICE) or not convoys.is_own or (fleet := convoys.fleet()) is None:
+        return ""
+    choice = choice_in(scenario.events[card.name.removeprefix(CHOICE)].do)
+    flags = {
+        getattr(effect.body(), "flag", None) for option in (choice.options.values() if choice else ()) for effect in option.do
+    }
+    conditions = " ".join(line.condition or "" for line in scenario.supplies.values() if line.sender == cards.seat)
+    if flags.isdisjoint(re.findall(r"flag\(([\w-]+)\)", conditions)):
+        return ""
+    return translate("Idle convoys today: {n:.0f}.", cards.game.names.language, n=fleet.idle)
 
 
 def _if_left(cards: Cards, card: DealtCard) -> tuple[Effect, ...]:

@@ -17,9 +17,12 @@ from sim.narration.script import narrated_wars
 from sim.narration.war_fronts import open_wars
 from sim.rules.compiler import call
 from sim.rules.judgement.terms import can_block
+from sim.rules.living_history.meters import FULL
+from sim.rules.orders.meter_readings import read_meters
 from sim.rules.orders.prices import open_crisis_index, open_motion_index
 from sim.rules.vocab import kinds
 from sim.rules.vocab.number_format import percent
+from sim.rules.world.law import set_clause
 from sim.utils.language.messages import translatable
 from sim.utils.language.translation import translate, translate_message
 
@@ -110,6 +113,8 @@ def bearing_of(council: Council, motion: MotionReading) -> float:
     if motion.claim is None and motion.instrument in ("consultation", "statement", "mission", "material_aid"):
         bearings = GoalEffects(council.game, council.seat).of_help(motion.crisis, motion.instrument)
         return float(any(is_served for _, is_served in bearings))
+    if motion.claim is None and GoalEffects(council.game, council.seat).allows_help(motion.crisis, motion.instrument):
+        return max(0.0, council.goal_bearing(motion.serial))
     row = council.game.space.world.proposals[open_motion_index(council.game.space, motion.serial)]
     if row["matter"] in (kinds.MEMBERSHIP, kinds.SUSPENDING) and row["subject"] in (kinds.SUSPENDED, kinds.EXPELLED):
         after = council.game.space.fork()
@@ -231,7 +236,7 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         "no": Effect(translate("{state} will not forgive it soon", language, state=state), "bad", target),
     }
     slight = Effect(translate("{state} will be disappointed", language, state=state), "bad", target)
-    bearing = bearing_of(council, motion)
+    bearing, reform = bearing_of(council, motion), _help_under_amendment(council, motion)
     goals = GoalEffects(game, seat)
     if_yes = goals.of_sending(names.state(target)) if is_asked_to_go else []
     if kinds.INSTRUMENTS.index(motion.instrument) in kinds.TROOPS:
@@ -252,6 +257,7 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
             effects.append(goal_effect((bearing > 0.0) == (choice == "yes"), language))
         elif bearing < 0.0:
             effects.append(Effect(translate("Passing harms a goal of yours", language), "bad"))
+        effects += [reform] if reform is not None and choice == "yes" else []
         if is_remembered and is_asked_to_go:
             chances = help_before_and_after(council.sealed_world(), game.setting, names.state(seat), names.state(target), choice)
             effects.append(wording.help_change(*chances, language))
@@ -263,11 +269,24 @@ def _ballots(council: Council, motion: MotionReading, is_asked_to_go: bool) -> I
         yield f"vote:{choice}", caption
 
 
+def _help_under_amendment(council: Council, motion: MotionReading) -> Effect | None:
+    """Return what an amendment would do to the seat's own chance of help, or None if that is nothing to speak of."""
+    if kinds.MATTERS.index(motion.matter) != kinds.AMENDMENT:
+        return None
+    game, world = council.game, council.sealed_world().fork().world
+    state, slot = game.names.state(council.seat), open_motion_index(game.space, motion.serial)
+    row, before = world.proposals[slot], read_meters(world, game.setting, state).trust / FULL
+    for clause, value in (row[["subject", "value"]].tolist(), *world.riders[slot, : row["riders"]][["clause", "value"]].tolist()):
+        call(set_clause, world, int(row["organisation"]), int(clause), float(value))
+    effect = wording.help_change(before, read_meters(world, game.setting, state).trust / FULL, game.names.language)
+    return effect if effect.tone in ("good", "bad") else None
+
+
 def _with_share(caption: Caption, troops: float, language: str) -> Caption:
     """Return a yes with the troops that it commits if every member agrees."""
     if troops < 1.0:
         return caption
     step = 10 ** max(0, len(str(round(troops))) - 2)  # two digits, rounded down, as it is a lower bound
     price = translate("{n:,.0f} troops or more", language, n=round(troops) // step * step)
-    note = translate("That is about your share if all vote yes. It may grow with each ally that stands aside.", language)
+    note = translate("The number of troops is your share if all vote yes. It may grow if allies stand aside.", language)
     return caption._replace(price=price, note=f"{note} {caption.note}".strip())

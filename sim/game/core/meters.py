@@ -36,7 +36,8 @@ class Cause(NamedTuple):
     sort: str
     """Threat: `invasion`, `deterrence`, `uprising`, `rising`, `fighting`.
     Home: `middle`, `regime`, `growth`, `conflict`, `falls`, `legitimacy`, `stability`, `election`, `fighting`, `scenario`.
-    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, `border`, `domestic`, and `attacker` when it assumes another."""
+    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, `border`, `domestic`, `attacker` when it assumes another, and
+    `charter` when the council votes by another rule."""
     about: str
     """The id of a state, for `fighting` the kind of crisis, for `scenario` the id of a risk to office, or ""."""
     by: float
@@ -54,6 +55,8 @@ class Explanation(NamedTuple):
     """For Trust, the attacker that it assumes, or "" for armed groups."""
     ledger: TrustLedger = TrustLedger()
     """For Trust, the votes behind its terms."""
+    procedure: bytes = b""
+    """For Trust, how its council decides on troops, as a row of `world.procedures`."""
 
 
 def explain_meters(space: StateBuffer, setting: Setting, names: Names, state: str) -> tuple[Explanation, ...]:
@@ -62,10 +65,12 @@ def explain_meters(space: StateBuffer, setting: Setting, names: Names, state: st
     if not world.states["present"][place]:
         return tuple(Explanation(level, 0.0, {}) for level in LEVELS)
     threat, home, trust = read_meters(world, setting, place)
+    ledger = trust_ledger(space, setting, names, state)
+    procedure = world.procedures[names.organisation(ledger.organisation), kinds.USE_OF_FORCE].tobytes() if ledger.allies else b""
     return (
         Explanation("threat", threat, threat_terms(world, setting, names, place)),
         _explain_home(world, setting, names, place, home),
-        _explain_trust(trust_ledger(space, setting, names, state), trust),
+        _explain_trust(ledger, trust)._replace(procedure=procedure),
     )
 
 
@@ -84,6 +89,8 @@ def causes_of_change(before: Explanation, after: Explanation) -> list[Cause]:
     if after.level == "trust" and not (before.terms and after.terms):
         gone = next((one.base for one in (after, before) if not one.terms and one.base is not None), None)
         return [Cause("trust", gone.sort if gone and change < 0 else "treaty", "", change)] if change else []
+    if before.procedure != after.procedure and before.ledger.organisation == after.ledger.organisation:
+        return [Cause(after.level, "charter", "", change)]  # a new veto would otherwise be blamed on whoever might use it
     if before.against != after.against:
         return [Cause(after.level, "attacker", after.against, change)]
     terms = {term: after.terms.get(term, 0.0) - before.terms.get(term, 0.0) for term in {**before.terms, **after.terms}}

@@ -69,6 +69,14 @@ class GoalEffects(Subject):
                 found.append((goal, is_met))
         return found
 
+    def allows_help(self, crisis: int, measure: str) -> bool:
+        """Return whether some goal limits the help in the crisis with this serial, and a measure is within every such limit."""
+        if crisis <= 0 or (slot := open_crisis_index(self.game.space, crisis)) < 0:
+            return False
+        event, pulls = self.game.space.world.crises["event"][slot], (pull for _, pull in self._pulls())
+        is_limited = any(one.row.op in (opcodes.GRANTED, GRANTED_BY) and one.row.a == event and one.sign < 0.0 for one in pulls)
+        return is_limited and all(is_served for _, is_served in self.of_help(crisis, measure))
+
     def of_sending(self, host: int) -> Bearings:
         """Return how it bears on the goals if the seat sends troops to the state with this index."""
         return [

@@ -1,4 +1,4 @@
-"""Threat, Home and Trust in words: their names, their changes and the causes of both."""
+"""The meters in words: their names, their changes and the causes of both."""
 
 import math
 from collections.abc import Sequence
@@ -8,7 +8,7 @@ from sim.game.core.meters import Cause
 from sim.scenario.models.name_index import Names
 from sim.utils.language.messages import Message, join_messages, translatable
 
-METER_NAMES = {"threat": Message("Threat"), "home": Message("Home"), "trust": Message("Trust")}
+METER_NAMES = {"threat": Message("Threat"), "home": Message("Home"), "trust": Message("Chance of help")}
 CAUSES = translatable({
     "invasion": "risk of invasion: {}", "deterrence": "deterrence by your allies", "uprising": "risk of mass protests",
     "rising": "risk of an armed rising", "middle": "the middle of the scale", "regime": "kind of regime, and wealth",
@@ -18,7 +18,7 @@ CAUSES = translatable({
     "ally": "{}: its vote", "lead": "{}: whether it sends troops", "border": "may be seen as a border quarrel",
     "domestic": "may be seen as your own affair", "attacker": "a different attacker is now likeliest",
     "troops_vote": "the vote after the ruling", "other_alliances": "your other alliances",
-    "unexplained": "no record of the causes",
+    "charter": "the voting rule", "unexplained": "no record of the causes",
 })  # fmt: skip
 """Labels of the causes of the meters (`sim.game.core.meters.Cause`). Each fits a rise as well as a fall."""
 FIGHTING = translatable({
@@ -75,7 +75,7 @@ def round_to_total(parts: Sequence[float], total: int) -> list[int]:
 
 
 def describe_changes(changes: tuple[float, float, float], influence: int = 0) -> Message:
-    """Describe changes of the meters and of influence, such as `Home +2, Trust +4`. Those that round to 0 are left out."""
+    """Describe changes of the meters and of influence, such as `Home +2, Threat +4`. Those that round to 0 are left out."""
     pairs = zip((*METER_NAMES.values(), Message("influence")), (*changes, influence), strict=True)
     signed = ((name, f"{round(by):+}".replace("-", "\N{MINUS SIGN}")) for name, by in pairs if round(by))
     return join_messages(", ", (join_messages(" ", pair) for pair in signed))

@@ -39,7 +39,7 @@ def council():
         game.advance(game.day + 1, answers=False)
     stage = Stage(lambda app: GameScreen(app, game), size=(1600, 900), reduced_motion=True)
     stage.app.top.ground.wait()
-    stage.app.top.show("votes")
+    stage.app.top.show("history")
     stage.step(count=3)
     yield stage
     stage.app.close()
@@ -51,8 +51,8 @@ def beneath(stage) -> tuple:
     ground = screen.ground
     return (
         view.game.day, len(view.game.branch.entries), view.panel, view.shown, view.stops_monthly, view.hidden, view.handing,
-        ground.map.camera, ground.mode, screen.log.searching,
-        ui.memory.get("matters.list.scroll"), ui.memory.get("log.list.scroll"),
+        ground.map.camera, ground.mode,
+        ui.memory.get("matters.list.scroll"), ui.memory.get("history.list.scroll"),
     )  # fmt: skip
 
 
@@ -141,10 +141,7 @@ def test_enter_that_is_held_presses_once():
     assert stage.app.top.below == 2, "it is let go, and pressed again"
 
 
-STANDING = [one for one in OPENINGS if one.panel != "council"]
-
-
-@pytest.mark.parametrize(("panel", "action"), [(panel, action) for panel, _, action, _ in STANDING])
+@pytest.mark.parametrize(("panel", "action"), [(panel, action) for panel, _, action, _ in OPENINGS])
 def test_the_key_of_a_panel_opens_the_players_own_subject_and_then_closes_it(council, panel, action):
     view, key = council.app.top.view, council.ui.keymap.key(action)
     others = {"state": "COS", "handbook": "Charter 12"}

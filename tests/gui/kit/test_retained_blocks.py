@@ -178,9 +178,10 @@ def test_the_game_put_together_is_as_the_game_drawn_anew(tmp_path, monkeypatch):
     screen, ui = stage.app.top, stage.ui
     screen.ground.wait()
     steps = [
-        lambda: stage.point(*ui.place_of("log.list.2").centre),
+        lambda: stage.key("k"),
+        lambda: stage.point(*ui.place_of("history.list.2").centre),
         lambda: stage.click("time.monthly"),
-        lambda: stage.click("log.filter.2"),
+        lambda: stage.click("history.topic.crises"),
         lambda: stage.key("c"),
         lambda: stage.point(*ui.place_of("play.gauge.influence").centre),
         lambda: stage.key("left shift"),

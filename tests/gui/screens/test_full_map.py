@@ -18,7 +18,7 @@ from sim.gui.kit.painter import CUT
 from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.flow.playing import open_replay
 from sim.gui.screens.flow.routes import map_screen
-from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.play.still import StillScreen
 from sim.gui.screens.watch.beats import ROLL_CALL
 from sim.gui.view_state import View
 from sim.rules.orders.order import Order
@@ -36,7 +36,7 @@ def test_the_timeline_has_a_war_that_began_before_the_game_and_the_log_is_not_cu
     timeline = stage.app.stack[0].timeline
     timeline.follow(is_patient=True)
     assert any(stop.code == "ARM" and stop.day < game.first_day for stop in timeline.stops)
-    first = stage.ui.place_of("log.list.0")
+    first = stage.ui.place_of("history.list.0")
     assert not [note.text for note in stage.ui.notes if note.state == CUT and note.box.x >= first.x and note.box.y >= first.y]
     stage.app.close()
 
@@ -58,7 +58,9 @@ def test_a_spectator_steps_by_day_crisis_and_month_and_returns_to_a_crisis():
     stage.step(count=2)
     stage.click("watch.crisis.0")
     stop = screen.timeline.stops[0]
-    assert (game.day, screen.view.panel, screen.view.shown) == (stop.day + 1, "crisis", stop.serial)
+    assert game.day == stop.day + 1
+    stage.click(f"matters.crisis.{stop.serial}")
+    assert isinstance(stage.app.top, StillScreen)
     stage.app.close()
 
 
@@ -83,8 +85,10 @@ def test_the_keyboard_reaches_motions_crises_and_forces():
         stage.key(key)
     for panel in ("crisis", "force"):
         press(stage, next(note.id for note in stage.ui.notes if note.id.startswith(f"matters.{panel}.")))
-        assert screen.view.panel == panel
+        stage.step(count=2)
+        assert isinstance(stage.app.top, StillScreen) and stage.has("Kazakhstan")
         stage.key("escape")
+        assert stage.app.top is screen and not screen.view.panel
     stage.app.close()
 
 

@@ -16,7 +16,7 @@ from sim.utils.placeholders import PLACEHOLDER
 ON_SCREEN = (
     "Threat",
     "Home",
-    "Trust",
+    "Chance of help",
     "Influence",
     "Money",
     "Cohesion",

@@ -5,8 +5,8 @@ import pytest
 from gui.games import stage_on
 
 from sim.game.briefs.votes import vote_brief
+from sim.gui.screens.common import vote_count
 from sim.gui.screens.hud.open_matters import open_matters
-from sim.gui.screens.voting import vote_count
 from sim.narration.motions import describe_motion, motion_descriptions
 from sim.narration.names import sentence_case
 from sim.narration.ruling_view import decided

@@ -36,7 +36,7 @@ def leading(game, size=(1280, 720), **settings):
 def open_crisis(stage, serial):
     stage.key("m")
     stage.app.top.view.open("crisis", serial)
-    stage.step(count=2)
+    stage.step(count=3)
 
 
 def test_a_press_on_a_unit_and_on_a_place_gives_that_order():
@@ -52,8 +52,10 @@ def test_a_question_opened_from_the_map_leads_back_to_it_unanswered():
     stage, screen = seated(almaty())
     to_the_question(stage, screen)
     before, digest = screen.round.prompt.question.turn, screen.game.space.digest()
-    open_crisis(stage, led_by(screen.game, "KAZ")[0])
-    stage.click("crisis.fight")
+    stage.key("m")
+    screen.view.open("actions", "forces")
+    stage.step(count=2)
+    stage.click(f"actions.forces.fight.{led_by(screen.game, 'KAZ')[0]}")
     stage.step(count=4)
     assert stage.app.top is screen and screen.round.prompt.question.kind == PLAN != before.kind
     stage.key("backspace")
@@ -92,8 +94,8 @@ def test_the_map_leads_to_a_fight_even_after_it_was_left_to_the_staff():
         stage.key(key)
         assert next(prompts(stage, screen)).question.turn != turn
         open_crisis(stage, turn.subject)
-        assert stage.note("crisis.fight").text == label
-        stage.click("crisis.fight")
+        assert stage.note(f"still.fight.{turn.subject}").text == label
+        stage.click(f"still.fight.{turn.subject}")
         assert next(prompts(stage, screen)).question.turn == turn and screen.game.day == screen.game.first_day
     stage.app.close()
 

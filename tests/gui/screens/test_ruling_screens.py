@@ -1,7 +1,7 @@
 """The council on a ruling, the standoff and the attacker's reaction in the window."""
 
 import pytest
-from game.contested import UNWILLING, WORLD, is_reaction, is_ruling, is_standoff, play_to, table_of
+from game.contested import UNWILLING, WORLD, is_appeal, is_reaction, is_ruling, play_to, table_of, usual_move
 from gui.scene import seated, to_the_question
 from gui.stage import Stage
 
@@ -33,14 +33,17 @@ def test_the_council_shows_a_ruling_and_its_count():
 
 
 def test_the_crisis_shows_a_standoff():
-    table = play_to(table_of("DUN", UNWILLING), is_standoff)
-    (stage, view), crisis = stage_of(table), table.question.turn.subject
+    table = play_to(table_of("DUN", UNWILLING), is_appeal)
+    game, crisis = table.game, table.question.facts["subject"]
+    table.play(usual_move(table.question))
+    while game.theatre(crisis).standoff is None or not any(one.claim and not one.passed for one in game.rulings):
+        game.pass_time(game.day + 1, answers=False)
+    stage, view = stage_of(table)
     view.open("crisis", crisis)
-    stage.step(count=2)
+    stage.step(count=3)
     assert stage.has("Standoff: both sides wait")
-    play_to(table, lambda game, question: question.kind == "vote" and game.motion(question.turn.subject).organisation == "LEAGUE")
-    stage.until(lambda: stage.has("Claim rejected"))
-    assert stage.has("Pact was asked earlier") and stage.has("Standoff: both sides wait")
+    assert any(stage.key("left") or (stage.has("No troops for Dunia") and stage.has("Vetoed")) for _ in stage.app.top.pages)
+    stage.app.close()
 
 
 def test_an_attacker_without_cards_gets_the_reaction_as_a_question():

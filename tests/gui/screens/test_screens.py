@@ -75,7 +75,7 @@ def test_watching_is_a_game_without_people():
     stage.app.close()
 
 
-@pytest.mark.parametrize("panel", sorted(set(PANELS) - {"force"}))
+@pytest.mark.parametrize("panel", sorted(PANELS))
 def test_every_panel_draws_and_closes(calm, panel):
     screenshot.open_place(calm.app.top, panel, "")
     calm.step(count=4)
@@ -95,7 +95,7 @@ def test_every_dialog_draws_and_closes_by_escape(calm, name):
     assert view_of(calm).dialog is None
 
 
-@pytest.mark.parametrize("panel,action", [(panel, action) for panel, _, action, _ in OPENINGS if panel != "council"])
+@pytest.mark.parametrize("panel,action", [(panel, action) for panel, _, action, _ in OPENINGS])
 def test_standing_panels_open_by_their_keys(calm, panel, action):
     calm.key(calm.ui.keymap.key(action))
     assert view_of(calm).panel == panel
@@ -214,15 +214,15 @@ def test_rewind_and_a_new_branch(stage):
         leave_questions(view)
     later = view.game.today
     stage.key("b")
-    stage.click("tree.typed")
+    stage.click("history.day")
     stage.write("2022-01-05")
-    stage.click("tree.rewind")
+    stage.click("history.go")
     assert str(view.game.today) == "2022-01-05" and view.game.is_past and view.game.today < later
     budget = next(one for one in view.seen.council.actions() if one.order.kind == "budget")
     assert view.give(budget.order)
     stage.step(count=2)
     assert len(view.game.branches) == 2
-    stage.click("tree.branch.0")
+    stage.click("history.list.0")
     assert view.game.today == later
 
 
@@ -255,8 +255,7 @@ def test_everything_can_be_reached_by_keyboard(calm):
         "time.monthly",
         "header.menu",
         "play.gauge.influence",
-        "log.filter.1",
-        "open.council",
+        "open.history",
         "open.actions",
     ):
         assert id in seen, id
@@ -266,7 +265,7 @@ def test_everything_can_be_reached_by_keyboard(calm):
 @pytest.mark.parametrize("size,scale", [((800, 600), 0.0), ((1024, 768), 1.0), ((1366, 768), 1.0), ((3840, 2160), 2.0)])
 def test_windows_small_and_large(size, scale):
     stage = stage_on(size=size, scale=scale)
-    for panel in ("votes", "state", "organisation"):
+    for panel in ("history", "state", "organisation"):
         stage.app.top.show(panel)
         stage.step(count=3)
         box = stage.ui.place_of("panel.close")

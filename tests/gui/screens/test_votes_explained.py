@@ -1,6 +1,6 @@
 """What is shown as the reasons of a vote speaks for that vote, or what is missing has a name."""
 
-from sim.gui.screens.voting.vote_count import UNSAID, ballot_tip, undisclosed_motive
+from sim.gui.screens.common.vote_count import UNSAID, ballot_tip, undisclosed_motive
 from sim.narration.rulings import VoteReason
 
 TERMS = (("solidarity", 2.0), ("cost", -0.9), ("legality", 0.4), ("habit", 0.3))

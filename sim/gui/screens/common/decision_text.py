@@ -63,6 +63,8 @@ def bargain_words(view: GameQueries, entry: dict[str, Any]) -> str:
     kind, option, subject, names = entry["kind"], str(entry["option"]), int(entry.get("subject", 0)), view.game.names
     if kind in ("deal", "keep"):
         deal = next((one for one in view.game.deals() if one.number == subject), None)
+        if (kind, option) == ("deal", "no"):  # ministers refuse a routine offer in the player's name, without showing it
+            return ": ".join(filter(None, (translate("Your government refused an offer"), deal.text if deal else "")))
         return f"{option_words(kind, option)}: {deal.text}" if deal is not None else ""
     if kind not in ("offer", "demand"):
         return ""

@@ -29,18 +29,6 @@ def head(ui: Ui, view: View, box: Box, icon: str, title: str, right: str = "") -
     return box.y + 36
 
 
-def headline(
-    ui: Ui, box: Box, text: str, sizes: tuple[float, ...] = (20, 18, 16), colour: tuple[int, ...] | None = None
-) -> float:
-    """Draw a title in the largest size that fits one line, or wrapped in the smallest size. Return its height."""
-    colour = colour or ui.colours.text
-    size = next((one for one in sizes if ui.text_width(text, one, "bold") <= box.w), None)
-    if size is not None:
-        ui.text(box.x, box.y, text, size, colour, "bold")
-        return ui.line_height(sizes[0])
-    return max(ui.line_height(sizes[0]), ui.paragraph(box, text, sizes[-1], colour, "bold"))
-
-
 @contextmanager
 def body(ui: Ui, id: str, box: Box, top: float, bottom: float) -> Iterator["Flow"]:
     """Open a panel's scrolling body and yield its `Flow`, whose final height sets the scroll range."""
@@ -94,9 +82,3 @@ class Flow:
         wide = self.ui.text(row.right, row.y, value, 13, colour or c.text, "bold", "right", most=row.w * 0.62)
         self.ui.text(row.x, row.y, sentence_case(name), 13, c.second, most=row.w - wide - 10)
         return row
-
-
-def empty_panel(ui: Ui, view: View, box: Box, icon: str, title: str, why: str) -> None:
-    """Draw a panel that only explains why there is nothing to show."""
-    y = head(ui, view, box, icon, title)
-    ui.paragraph(Box(box.x + 16, y + 10, box.w - 32, 200), why, 14, ui.colours.second)

@@ -2,16 +2,19 @@
 
 import secrets
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from threading import Thread
 from typing import TYPE_CHECKING, Literal
 
 from sim.game.briefs.records import Caption, Effect
+from sim.game.core.bookmarks import CAMPAIGN
 from sim.game.core.goals import Goal
 from sim.game.review.alternatives import GOAL, Alternatives, DecisionPoint, play_on_from, play_on_from_deal
 from sim.game.review.calendar_review import CalendarReview, graded_seat
 from sim.game.session import Game
-from sim.game.storage.copies import restarted
+from sim.game.storage.copies import copy_of, restarted
+from sim.game.storage.replay_after_edit import replay_in_current_scenario
 from sim.game.view.situation import goal_text
 from sim.gui.background import start_background_thread
 from sim.gui.game_reader import GameQueries
@@ -278,7 +281,21 @@ class Ending:
         hint = translate("The same seed, so the same opening and chance events. Only your choices differ.")
         same = Control("same", translate("Same allies again"), "rotate-ccw", partial(self._play, self.game.setup.seed), "", hint)
         new = Control("again", translate("Play a new game"), "shuffle", lambda: self._play(secrets.randbelow(10**9)), "")
-        return [new, same]
+        return [new, same, *self._longer_game()]
+
+    def _longer_game(self) -> list[Control]:
+        """Return the way to play on, if a game with monthly cards has ended before its scenario does."""
+        game = self.game
+        if (
+            game.is_settled
+            or self.review is not None
+            or game.setup.length == CAMPAIGN
+            or game.last_day >= game.scenario.span.last.toordinal()
+        ):
+            return []
+        hint = translate("This result stays on record. Your goals are judged again at the new end, and more may follow.")
+        label = translate("Play on to {year}", year=game.scenario.span.last.year)
+        return [Control("longer", label, "fast-forward", partial(self._load, partial(prolonged, game)), "", hint)]
 
     def _resume(self, prepare: Callable[[], object]) -> None:
         prepare()
@@ -292,9 +309,18 @@ class Ending:
         self.app.push(Briefing(self.app, tutorial_start()))
 
     def _play(self, seed: int) -> None:
-        app, game = self.app, self.game
+        self._load(partial(restarted, self.game, seed))
+
+    def _load(self, make: Callable[[], Game]) -> None:
         self._go_home()
-        app.push(Loading(app, partial(restarted, game, seed), partial(game_screen, app)))
+        self.app.push(Loading(self.app, make, partial(game_screen, self.app)))
+
+
+def prolonged(game: Game) -> Game:
+    """Return a finished game as one of the greatest length, on the day after its end. Its orders are given again."""
+    longer = copy_of(game)
+    longer.setup = replace(game.setup, length=CAMPAIGN)
+    return replay_in_current_scenario(longer).game
 
 
 def ending_of(app: "App", game: Game) -> Ending | FailureScreen:

@@ -16,14 +16,14 @@ from sim.gui.screens.flow.ending import ending_of
 from sim.gui.screens.flow.game_layout import GAP, lay_out
 from sim.gui.screens.flow.game_shortcuts import draw_shortcuts, panel_shortcuts, time_shortcuts
 from sim.gui.screens.flow.game_timeline import Timeline
-from sim.gui.screens.hud.event_log import Log, event_log
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.hud.map_layer import WIDE, MapLayer
 from sim.gui.screens.hud.open_matters import draw_matters
+from sim.gui.screens.inspectors.history import draw_entries
 from sim.gui.screens.inspectors.ledger import widened
 from sim.gui.screens.inspectors.registry import PANELS
 from sim.gui.screens.play.header import Header, draw_player, header_of
-from sim.gui.screens.play.motion import motion_screen, ruling_screen
+from sim.gui.screens.play.still import crisis_screen, motion_screen, ruling_screen
 from sim.gui.screens.scene.controls import Control, draw_corner
 from sim.gui.view_state import View
 
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class GameScreen:
-    """The map of a game, with the scene's header and timeline, and a panel or else the event log."""
+    """The map of a game, with the scene's header and timeline, and a panel or else the open matters and the latest history."""
 
     def __init__(self, app: "App", game: Game, *, is_over_scene: bool = False, view: View | None = None) -> None:
         """Show a game.
@@ -45,7 +45,7 @@ class GameScreen:
         self.view, self._owns_view = view or View(app, game), view is None
         self.game = None if is_over_scene else game
         """The game to save on leaving. A player's scene saves its own, and a watched history needs no save."""
-        self.log, self.timeline, self.ground = Log(), Timeline(self.view), MapLayer(self.view)
+        self.timeline, self.ground = Timeline(self.view), MapLayer(self.view)
         self.view.follow_settings()
         self._was_over = game.is_over and game.failure is None  # a saved failure is shown again
         self._opened: object = None
@@ -108,7 +108,9 @@ class GameScreen:
 
     def _draw_lists(self, ui: Ui, box: Box) -> None:
         used = draw_matters(ui, self.view, box._replace(h=0.6 * box.h))
-        event_log(ui, self.view, self.log, box._replace(y=box.y + used, h=box.h - used))
+        ui.panel(rest := box._replace(y=box.y + used, h=box.h - used))
+        ui.block("log", rest)
+        draw_entries(ui, self.view, rest)
 
     def _draw_header(self, ui: Ui, box: Box) -> None:
         view = self.view
@@ -136,16 +138,25 @@ class GameScreen:
             self.show("diplomacy")
         if self.view.seen.convoys.sender and ui.action("convoys"):
             self.show("convoys")
+        if ui.action("timeline_tree"):
+            self.show("history", "branches")
+        if ui.action("search"):
+            self.view.open("history", self.view.shown if self.view.panel == "history" else None)
+            ui.focus = ui.coming = "history.search"
+        if ui.action("council"):
+            self._show_next_motion()
 
-    def show(self, panel: str) -> None:
+    def _show_next_motion(self) -> None:
+        if motions := self.view.motions():
+            self.view.show_motion(motions[0])
+        else:
+            self.view.tell(translate("No motion is before the council."))
+
+    def show(self, panel: str, topic: str | None = None) -> None:
         """Open a main panel for the player's own state or organisation, or close it if that is what it shows."""
         view = self.view
-        about = {"state": view.seat or view.game.names.states[0], "organisation": view.focus}.get(panel)
-        if panel == "council" and view.motions():
-            view.show_motion(view.motions()[0])
-        elif panel == "council":
-            view.tell(translate("No motion is before the council."))
-        elif (view.panel, view.shown) == (panel, about):
+        about = {"state": view.seat or view.game.names.states[0], "organisation": view.focus}.get(panel, topic)
+        if (view.panel, view.shown) == (panel, about):
             view.leave()
         else:
             view.open(panel, about)
@@ -163,6 +174,10 @@ class GameScreen:
         elif view.panel == "vote":
             self.app.push(ruling_screen(self.app, game, view.shown))
             view.close()
+        elif view.panel == "crisis":
+            serial = view.shown
+            view.close()
+            self.app.push(crisis_screen(self.app, view, serial))
         elif is_escape and view.panel:
             view.leave()
         elif self.is_over_scene and (turn or is_escape or ui.action("minimap")):

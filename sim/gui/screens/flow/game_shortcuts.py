@@ -27,13 +27,11 @@ class Opening(NamedTuple):
 
 OPENINGS = (
     Opening("actions", "scroll-text", "actions", "Orders"),
-    Opening("council", "gavel", "council", "Council"),
     Opening("state", "flag", "state", "State"),
     Opening("organisation", "shield", "organisation_panel", "Organisation"),
-    Opening("votes", "vote", "votes", "Voting history"),
+    Opening("history", "history", "votes", "History"),
     Opening("ledger", "table-2", "ledger", "Ledger"),
     Opening("charts", "chart-line", "charts", "Charts"),
-    Opening("tree", "git-branch", "timeline_tree", "Timeline branches"),
     Opening("handbook", "book-open", "handbook", "Handbook"),
 )
 

@@ -68,7 +68,7 @@ class Timeline:
         return stops_of(self._story[1])
 
     def draw(self, ui: Ui, box: Box) -> None:
-        """Draw the timeline. Pressing a crisis opens it, on the morning after its outbreak unless it is open today."""
+        """Draw the timeline. Pressing a crisis shows its scene if it is open today, and else goes to its outbreak."""
         view, stops = self.view, self.stops
         ui.block("timeline", box)
         if not stops:
@@ -81,7 +81,8 @@ class Timeline:
         present = sum(stop.day < view.game.day for stop in stops) - 1
         if (pressed := draw_timeline(ui, box, stops, present, stops[present].serial not in under_way)) is not None:
             stop = stops[pressed]
-            if stop.serial not in under_way:
+            if stop.serial in under_way:
+                view.open("crisis", stop.serial)
+            else:
                 view.visit(max(view.game.first_day, stop.day + 1))
-            view.open("crisis", stop.serial)
             view.wish_centre = stop.code

@@ -172,6 +172,6 @@ def moment_words(saved: str) -> str:
     """Format a save's timestamp in local time, or show it as stored if it cannot be parsed."""
     try:
         moment = datetime.fromisoformat(saved).astimezone()
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return saved[:16]
     return f"{short_day(moment.date())}, {moment:%H:%M}"

@@ -160,7 +160,7 @@ class MapLayer:
             view.open("state", about)
         elif pointed.clicked and kind == "deployment":
             serial, _, state = about.partition("-")
-            view.open("force", int(serial)) if int(serial) else view.open("state", state)
+            view.show_force(int(serial)) if int(serial) else view.open("state", state)
         elif pointed.clicked and pointed.state in self.capitals:
             view.open("state", pointed.state)
             if pointed.double:

@@ -36,7 +36,7 @@ def open_matters(view: View) -> Iterator[Matter]:
     game, snapshot = view.game, view.snapshot
     if game.is_past:
         text = sentence_case(translate("in the past of {name}", name=game.branch.name))
-        yield Matter("past", "history", text, "", partial(view.open, "tree"))
+        yield Matter("past", "history", text, "", partial(view.open, "history", "branches"))
     if absent := view.absent(view.seat):
         yield Matter("absent", "flag", absent, "", partial(view.open, "state", view.seat))
     for serial, motion in view.seen.council.pending().items():
@@ -53,7 +53,7 @@ def open_matters(view: View) -> Iterator[Matter]:
             serial = int(force["serial"])
             text = translate("Force in {state}", state=view.state_name(view.code(force["host"])))
             sender = translate_term(snapshot.sender_label(index))
-            yield Matter(f"force.{serial}", "plane", text, sender, partial(view.open, "force", serial))
+            yield Matter(f"force.{serial}", "plane", text, sender, partial(view.show_force, serial))
     for one in view.seen.situation.indicators():
         label, note = localise(game.names, one.entry.label), localise(game.names, one.entry.text)
         value = format_indicator(game.names, one)

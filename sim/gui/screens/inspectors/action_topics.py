@@ -8,6 +8,7 @@ from sim.game.turns.bargain_wording import describe_offer, describe_visits
 from sim.game.turns.convoys import assignment_label, describe_fleet, line_status
 from sim.game.turns.finance_moves import budget_lines, garrison_status
 from sim.game.turns.memory import turn_of
+from sim.game.turns.questions import PLAN, Turn
 from sim.game.view.bargains import Offer
 from sim.game.view.convoys import RESERVE
 from sim.game.view.council import FREE, Action, Price
@@ -62,6 +63,17 @@ def categories_of(view: View) -> dict[str, Callable[[View], Entries]]:
 def _having(actions: Iterable[Action], **fields: object) -> Callable[[], list[Action]]:
     """Return a function that lists the actions whose orders have these values."""
     return lambda: [one for one in actions if all(getattr(one.order, name) == value for name, value in fields.items())]
+
+
+def crisis_topics(view: View, serial: int) -> Iterator[Topic]:
+    """Yield the questions about an open crisis that the player can call up: its appeal, and the conduct of its fight."""
+    for one in (one for one in view.waiting() if (one.kind, one.subject) == ("appeal", serial)):
+        title = translate("Decide on an appeal to {name}", name=translate_term(str(one.organisation)))
+        yield Topic(f"appeal.{one.serial}", title, follow=partial(view.present, turn_of(one)))
+    turn, wars = Turn(str(view.seat), PLAN, serial), view.schedule.wars
+    if view.seat is not None and wars.takes_orders(turn):
+        title = translate("Give orders") if wars.is_played(turn) else translate("Take command")
+        yield Topic(f"fight.{serial}", title, follow=partial(view.present, turn))
 
 
 def _council(view: View) -> Entries:
@@ -121,6 +133,9 @@ def _forces(view: View) -> Entries:
         if state != view.seat:
             yield from _offers(view, council.troop_offers(state, force))
 
+    for row in view.snapshot.open_rows("crises"):
+        topics = crisis_topics(view, int(view.snapshot.world.crises["serial"][row]))
+        yield from (one._replace(status=view.crisis_title(row)) for one in topics)
     for row in view.snapshot.open_rows("deployments"):
         force = int(forces["serial"][row])
         contingents = sorted(fights.contingents(force), key=lambda one: one.state != view.seat)

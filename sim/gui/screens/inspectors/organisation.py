@@ -3,6 +3,7 @@
 from functools import partial
 
 from sim.game.view.law import AmendableClause, sort_clauses
+from sim.gui.date_format import day_text
 from sim.gui.game_reader import to_come
 from sim.gui.i18n import translate, translate_citation, translate_plural, translate_term
 from sim.gui.kit.boxes import Box
@@ -11,8 +12,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import bar, button, drop_down, explain, tabs
 from sim.gui.number_format import format_number
 from sim.gui.office_holders import secretary_text
-from sim.gui.screens.common.panel import Flow, body, empty_panel, head
-from sim.gui.screens.inspectors.force import day_text
+from sim.gui.screens.common.panel import Flow, body, head
 from sim.gui.screens.inspectors.quantity_rows import share_row
 from sim.gui.view_state import View
 from sim.narration.names import UNSET_VALUES, clause_title, describe_clause, sentence_case
@@ -29,7 +29,7 @@ def organisation_panel(ui: Ui, view: View, box: Box) -> None:
     code = view.shown if view.shown in present else view.focus
     if code not in present:
         words = to_come(view.organisation_name(code), day_of_beginning(view.game.scenario, code))
-        empty_panel(ui, view, box, "shield", translate("Organisation"), words + ".")
+        Flow(ui, box.x + 16, head(ui, view, box, "shield", translate("Organisation")) + 10, box.w - 32).words(words + ".")
         return
     y = head(
         ui,

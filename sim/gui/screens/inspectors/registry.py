@@ -6,28 +6,22 @@ from functools import partial
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Ui
 from sim.gui.screens.inspectors.actions import actions_panel
-from sim.gui.screens.inspectors.branches import tree_panel
 from sim.gui.screens.inspectors.charts import charts_panel
-from sim.gui.screens.inspectors.crisis import crisis_panel
-from sim.gui.screens.inspectors.force import force_panel
 from sim.gui.screens.inspectors.handbook import handbook_panel
+from sim.gui.screens.inspectors.history import history_panel
 from sim.gui.screens.inspectors.ledger import ledger_panel
 from sim.gui.screens.inspectors.organisation import organisation_panel
 from sim.gui.screens.inspectors.state import state_panel
-from sim.gui.screens.voting.votes_panel import votes_panel
 from sim.gui.view_state import View
 
 PANELS: dict[str, Callable[[Ui, View, Box], None]] = {
     "state": state_panel,
-    "crisis": crisis_panel,
-    "force": force_panel,
     "convoys": partial(actions_panel, usual="convoys"),
     "organisation": organisation_panel,
     "actions": actions_panel,
     "diplomacy": partial(actions_panel, usual="states"),
-    "votes": votes_panel,
+    "history": history_panel,
     "handbook": handbook_panel,
     "ledger": ledger_panel,
     "charts": charts_panel,
-    "tree": tree_panel,
 }

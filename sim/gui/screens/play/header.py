@@ -110,7 +110,7 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
             for id, level in seen.situation.shown_meters().items()
         ]
         if seen.situation.is_appealing():  # the appeal shows its own chance, which is another
-            gauges = [one._replace(label=translate("Trust next time")) if one.id == "trust" else one for one in gauges]
+            gauges = [one._replace(label=translate("Help next time")) if one.id == "trust" else one for one in gauges]
         gauges += _indicator_gauges(game, seen.situation.indicators(), MOST_READINGS - len(gauges))
         gauges.append(Gauge("influence", translate("Influence"), format_points(means.shown_influence, names.language)))
         gauges.append(Gauge("money", translate("Money"), format_money(means.money, unit, names.language)))
@@ -128,8 +128,8 @@ def _meter_gauge(id: str, level: float, shift: Shift | None, causes: Tip) -> Gau
     gauge = Gauge(id, translate(METER_NAMES[id]), f"{level:.0f}", level, causes=causes)
     if shift is None:
         return gauge
-    arrow = "↑" if shift.after > shift.before else "↓"
-    return gauge._replace(note=f"{shift.block().result}. {shift.cause}", trend=(arrow, shift.block().tone))
+    trend = None if shift.is_new_subject else ("↑" if shift.after > shift.before else "↓", shift.block().tone)
+    return gauge._replace(note=f"{shift.block().result}. {shift.cause}", trend=trend)
 
 
 def _indicator_gauges(game: Game, indicators: Sequence[Indicator], most: int) -> Iterator[Gauge]:

@@ -28,6 +28,7 @@ BETTER = translatable({
     "election": "You are less likely to lose an election.", "fighting": "A danger is easing: {cause}.",
     "ally": "{state} is less likely to block help for you.", "lead": "{state} is more likely to send troops.",
     "border": "Allies would more readily see an attack on you as their affair.",
+    "charter": "The council's new voting rule makes help harder to block.",
     "troops_vote": "The council is more likely to vote for troops.",
 })  # fmt: skip
 WORSE = translatable({
@@ -38,6 +39,7 @@ WORSE = translatable({
     "election": "You are more likely to lose an election.", "fighting": "A danger is growing: {cause}.",
     "ally": "{state} is more likely to block help for you.", "lead": "{state} is less likely to send troops.",
     "border": "Allies would less readily see an attack on you as their affair.",
+    "charter": "The council's new voting rule makes help easier to block.",
     "troops_vote": "The council is less likely to vote for troops.",
 })  # fmt: skip
 """Sentences for the causes whose labels do not say which way they have moved."""
@@ -50,6 +52,8 @@ class Shift(NamedTuple):
     before: int
     after: int
     cause: str
+    is_new_subject: bool = False
+    """Whether it now assumes another attacker, so that its two readings cannot be compared."""
 
     @property
     def size(self) -> int:
@@ -58,6 +62,8 @@ class Shift(NamedTuple):
 
     def block(self) -> Block:
         """Return it as the scene shows it."""
+        if self.is_new_subject:
+            return Block("", f"{translate(METER_NAMES[self.level])} {self.after}", "gold", self.cause)
         tone = "good" if (self.after < self.before) == (self.level == "threat") else "danger"
         return Block("", f"{translate(METER_NAMES[self.level])} {self.before} → {self.after}", tone, self.cause)
 
@@ -89,8 +95,10 @@ def shifts_between(game: Game, before: MeterRecord, now: MeterRecord) -> Iterato
     for level, reading in now.readings.items():
         first, last = round(before.readings[level]), round(reading)
         if first != last:
-            cause = _card_cause(game, before, level, reading) or _world_cause(game, before, now.explanations[level])
-            yield Shift(level, first, last, sentence_case(cause))
+            old, new = before.explanations[level], now.explanations[level]
+            is_new = [cause.sort for cause in causes_of_change(old, new)] == ["attacker"]
+            cause = "" if is_new else _card_cause(game, before, level, reading)
+            yield Shift(level, first, last, sentence_case(cause or _world_cause(game, before, new)), is_new)
 
 
 def _card_cause(game: Game, before: MeterRecord, level: str, reading: float) -> str:

@@ -21,6 +21,7 @@ from sim.gui.screens.play.answers import count_words
 from sim.gui.screens.play.appeal_news import AppealNews, with_memories
 from sim.gui.screens.play.fight_news import FightNews, cut_short
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
+from sim.gui.screens.play.notices import in_pages, notices
 from sim.gui.screens.play.prompts import Page, stage_of
 from sim.gui.screens.scene.stage import Block
 from sim.gui.screens.watch.beats import (
@@ -76,6 +77,7 @@ class Narration:
     def __init__(self, game: Game) -> None:
         self.game, self.story = game, PlayedStory(game, game.day)
         self._day, self._rulings, self._events = game.day, game.seen_rulings, game.seen_events
+        self._noticed = game.seen_events
         self.fights, self._lost_land = FightNews(game.last_day), LostLand()
         for entry in (entry for entry in game.past_orders if (entry["kind"], entry["by"]) == ("command", "person")):
             self.fights.seats[entry["subject"]] = entry["state"]
@@ -217,12 +219,12 @@ class Narration:
         if self._visit and question is not None and Calendar(game, question.seat).exists:
             aside, self._visit = (Block(translate("Earlier"), detail=self._visit),), ""
         account = [*self._account_beats(palette)]
-        if self._day < game.day and not account and (bridge := bridge_between(self.story, self._day, game.day, palette)):
-            lines = bridge.stage.card.lines
-            if question is not None and len(lines) == 1 and not notable and count_words(lines[0][1]) <= LINE_WORDS:
-                aside = (*aside, Block("", detail=lines[0][1]))
-            else:
-                beats.append(bridge)
+        pages = [] if account else self._meanwhile(question, palette)
+        lines = [line for page in pages for _, line in page.stage.card.lines]
+        if question is not None and len(lines) == 1 and not notable and count_words(lines[0]) <= LINE_WORDS:
+            aside = (*aside, Block("", detail=lines[0]))
+        else:
+            beats += pages
         is_current = bool(beats) and beats[-1].name == NEWS and beats[-1].day == game.day
         if notable and beats and beats[-1].name in (NEWS, BRIDGE, OUTCOME) and beats[-1].day >= game.day - 1:
             beats[-1], is_current = _with_shifts(beats[-1], notable), True
@@ -246,6 +248,24 @@ class Narration:
         ]
         self._day, self._question = game.day, question
         return Report(shown, len(beats) - is_current, aside, shifts)
+
+    def _meanwhile(self, question: Question | None, palette: str) -> list[Beat]:
+        """Return the warnings since the last call, and who has joined, left or lost office. A fight is not interrupted."""
+        game = self.game
+        bridge = bridge_between(self.story, self._day, game.day, palette) if self._day < game.day else None
+        lines = [*bridge.stage.card.lines] if bridge is not None else []
+        if question is not None and question.kind != PLAN:
+            heard, self._noticed = self._noticed, game.seen_events
+            for seat in game.seats.people:
+                lines += [line for line in notices(self.story, game.events[heard:], seat) if line not in lines]
+        if not lines or (bridge is not None and len(lines) == len(bridge.stage.card.lines)):
+            return [*filter(None, [bridge])]
+        assert question is not None
+        briefs = (Brief(translate("Meanwhile"), "", "", "", {}, lines=page, picture="hall") for page in in_pages(lines))
+        return [
+            Beat(BRIDGE, stage_of(game, None if len(game.seats.people) > 1 else question.seat, one, palette), game.day, game.day)
+            for one in briefs
+        ]
 
     def _unfinished_fight(self) -> int:
         """Return the serial of a player's crisis that has outlasted the game, and follow its fight; else 0."""

@@ -166,6 +166,7 @@ class PlayScreen:
             self.round, self._answer = None, next(titles, passing_label(prompt.question.kind) if prompt and id == PASS else "")
             self._order = self._answer if prompt and prompt.plans else self._order
             self.app.ui.sounds.append("sealed")
+            self.app.ui.focus = None  # a member that kept it would take Enter from every Continue that follows
 
     # -- a frame --
     def draw(self, ui: Ui) -> None:

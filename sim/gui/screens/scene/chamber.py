@@ -12,7 +12,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.leader_portraits import incumbent_in
 from sim.gui.map import adapter
 from sim.gui.map.base_layer import BaseLayer
-from sim.gui.map.blocs import united_in
+from sim.gui.map.blocs import in_union, united_in
 from sim.gui.map.framing import MIDDLE, framing_of
 from sim.gui.map.marker_data import Place
 from sim.gui.map.projections import Albers, degrees_apart, projection
@@ -212,13 +212,16 @@ class Chamber:
         hostile = self._enemies(target, enemy)
         allied = frozenset(states[state] for state in self.attending if state not in hostile)
         styles = dict.fromkeys(entry.wastelands, WASTELAND) | dict.fromkeys(allied, FADED_ALLY if is_fight else looks["member"])
+        united = united_in(self.snapshot, self._territory.union)
+        if not hostile and not is_fight:  # beside an enemy, red means only that
+            styles |= {state: in_union(styles.get(state, looks["neutral"])) for state in united}
         styles |= {states[target]: TARGET if target in self.members else OUTSIDER} if target >= 0 else {}
         styles |= {states[state]: FADED_ENEMY if is_fight else ENEMY for state in hostile}
         styles |= {state: PLAYED for state, is_played in zip(states, self.space.world.states["played"], strict=True) if is_played}
         styles |= {states[target]: looks["member"]} if is_fight and target not in hostile else {}
         ground = BaseLayer(
             *self._territory.in_run(self.snapshot), tuple(sorted(styles.items())), looks["neutral"], allied,
-            regions=entry.regions, united=united_in(self.snapshot, self._territory.union),
+            regions=entry.regions, united=united,
         )  # fmt: skip
         kind, subject = framing_of(self.scenario).kind, tuple(subject)
         if isinstance(kind, Albers) and any(degrees_apart((kind.middle, 0.0), (x, 0.0)) > UPRIGHT for x, _ in subject):

@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from sim.game.briefs.wording import question_words, rule_words
 from sim.gui.i18n import translate
 from sim.gui.kit.portrait_drawing import Mood
+from sim.gui.screens.common.vote_count import ballot_tip, title_of, verdict_label
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.stage import Block, Card, MapView, Seat, Spot, Stage, Stance
 from sim.gui.screens.scene.table import MOST_SEATS
-from sim.gui.screens.voting.vote_count import ballot_tip, title_of, verdict_label
 from sim.narration.law import RuleInForce, rule_in_force
 from sim.narration.names import sentence_case
 from sim.narration.phrases import BECAUSE

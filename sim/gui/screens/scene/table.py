@@ -148,14 +148,20 @@ class Table:
         placed = [
             pair for stance, front in fronts.items() for pair in zip(front, columns[stance].columns(len(front)), strict=True)
         ]
+        pressed = []
         for seat, place in placed:
-            self._draw_bust(ui, seat, place.centre[0], edge_at(box, place.centre[0]), seat.state == lit)
+            x, edge = place.centre[0], edge_at(box, place.centre[0])
+            self._draw_bust(ui, seat, x, edge, seat.state == lit)
+            face = Box(x - BUST / 3, edge - BUST + 30.0, 2 * BUST / 3, BUST - 30.0)
+            if ui.hit(id := f"scene.face.{seat.state}", face, focusable=False).clicked:  # the keyboard reaches its flag
+                pressed.append(seat.state)
+            explain(ui, id, face, partial(_tip_of, seat))
         self._draw_surface(ui, box)
         for seat, place in placed:
             if ui.text_width(seat.name, LEAST_TEXT, "bold") <= place.w:
                 x = place.centre[0]
                 ui.text(x, edge_at(box, x) + 8.0, seat.name, LEAST_TEXT, ui.colours.text, "bold", "middle")
-        pressed = [_draw_group(ui, stance, groups[stance], column.inset(10.0, 0.0), lit) for stance, column in columns.items()]
+        pressed += [_draw_group(ui, stance, groups[stance], column.inset(10.0, 0.0), lit) for stance, column in columns.items()]
         return next(filter(None, pressed), "")
 
 

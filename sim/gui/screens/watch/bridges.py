@@ -85,7 +85,7 @@ def _news(history: Story, chamber: Chamber, since: int, until: int, palette: str
             episode = folded[first.subject]
             icon, text = CRISIS_ICONS.get(episode.kind, icon), _summary(CrisisScene(history, episode, palette), chamber)
         else:
-            text = _line(history, chamber, group)
+            text = news_line(history, chamber, group)
         if not lines or len(" ".join([text, *(line for *_, line in lines)]).split()) <= MOST_WORDS:
             lines.append((first.serial, icon, f"{date.fromordinal(first.day).year}: {sentence_case(text)}"))
     return tuple((icon, line) for _, icon, line in sorted(lines))
@@ -134,7 +134,8 @@ def _follows_new_law(history: Story, day: int) -> bool:
     return any(isinstance(body, Renewal) for event in events if event is not None for body in bodies(event.do))
 
 
-def _line(history: Story, chamber: Chamber, rows: list[np.record]) -> str:
+def news_line(history: Story, chamber: Chamber, rows: list[np.record]) -> str:
+    """Return some rows of one kind about one organisation as a sentence."""
     first, states = rows[0], tuple(dict.fromkeys(int(row.who) for row in rows))
     names = chamber.names.on(first.day, first.serial)
     if first.kind == kinds.E_HAPPENED:

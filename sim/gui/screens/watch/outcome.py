@@ -30,7 +30,18 @@ def outcome_title(scene: CrisisScene, later: Chamber) -> str:
     row = outcome_to_tell(episode.opening, episode.ending, is_open_land)
     row.value = 0.0  # the deaths stand on the map
     context = EventContext(episode.ending, later.names, language=chosen["language"])
-    return sentence_case(front_words(later.wars, context)) or scene.sentence(row)
+    return sentence_case(front_words(later.wars, context) or _civil_war_words(scene, later)) or scene.sentence(row)
+
+
+def _civil_war_words(scene: CrisisScene, later: Chamber) -> str:
+    """Return the clause for the end of a fight that would read as peace although a civil war goes on in that state; else ""."""
+    episode, crises = scene.episode, later.space.world.crises
+    is_other = (
+        (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == episode.target) & (crises["serial"] != episode.serial)
+    )
+    if episode.outcome != SETTLED or scene.enemy >= 0 or not (is_other & (crises["kind"] == kinds.INSURGENCY)).any():
+        return ""
+    return translate("one fight in {state} is settled, but its civil war goes on", state=scene.target)
 
 
 def outcome_beat(scene: CrisisScene) -> Beat:

@@ -7,8 +7,8 @@ from datetime import date
 from sim.game.briefs import wording
 from sim.game.briefs.war_reports import rounded
 from sim.gui.i18n import chosen, translate
+from sim.gui.screens.common.vote_count import GROUND_WORDS
 from sim.gui.screens.scene.stage import Block, Stance
-from sim.gui.screens.voting.vote_count import GROUND_WORDS
 from sim.narration.crises import ADOPTED, MUSTER, Answer, CrisisRecord, is_about_troops
 from sim.narration.names import sentence_case
 from sim.narration.outcomes import outcome_label

@@ -90,8 +90,10 @@ def test_an_offer_that_is_left_unanswered_does_not_bind_a_ballot_cast_in_person(
 def test_an_appeal_for_less_than_troops_is_put_to_the_allies():
     table = january("ARM", ask=[VOTE])
     serial, rows = table.question.turn.subject, table.game.space.world.proposals
-    rows["instrument"][rows["serial"] == serial] = kinds.MISSION
+    rows["instrument"][rows["serial"] == serial] = kinds.MATERIAL_AID
     assert is_grave(table.game, "ARM", serial)
+    rows["instrument"][rows["serial"] == serial] = kinds.MISSION
+    assert not is_grave(table.game, "ARM", serial), "ministers vote on observers"
 
 
 def test_a_roll_call_says_who_broke_its_word():
@@ -142,7 +144,7 @@ def test_a_vote_on_new_obligations_says_that_an_abstention_stops_it():
         notes |= {question.briefs[0].note} if question.kind == VOTE else set()
         table.play(PASS)
     assert notes == {"One “no” is a veto, and stops it."}
-    assert question.briefs[0].note == "One “no” or abstention stops it." and "abstentions count against" in question.text
+    assert question.briefs[0].note == "One “no” or abstention stops it." and question.briefs[0].note in question.text
     table.play("vote:abstain")
     table.play_out(lambda table: PASS)
     (vote,) = (decided(one, table.game.names) for one in table.game.branch.rulings if one.ruling.serial == question.turn.subject)

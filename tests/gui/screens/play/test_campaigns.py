@@ -118,9 +118,9 @@ def test_the_afghan_incursion_is_fought_on_the_afghan_border():
 
 def test_trust_is_told_apart_from_an_open_appeal_and_an_earlier_goal_has_its_date():
     table = Table.start("real-timeline", "KAZ", "bloody-january")
-    assert table.question and header_of(table.game, "KAZ").gauges[2].label == "Trust next time"
+    assert table.question and header_of(table.game, "KAZ").gauges[2].label == "Help next time"
     game = table.play_out(lambda _: PASS).game
-    assert header_of(game, "KAZ").gauges[2].label == "Trust"
+    assert header_of(game, "KAZ").gauges[2].label == "Chance of help"
     assert any(text.endswith("2022)") for _, text in campaign_brief(game, "KAZ").lines)
 
 

@@ -19,7 +19,7 @@ from sim.game.view.appeals import Appeals
 from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.tutorial import begin
-from sim.gui.screens.play.motion import StillScreen
+from sim.gui.screens.play.still import StillScreen
 from sim.gui.screens.scene.chamber import ENEMY
 from sim.rules.orders.order import Order
 from sim.rules.orders.prices import open_crisis_index
@@ -151,7 +151,7 @@ def test_a_card_shows_the_price_and_the_direction_of_its_move_and_its_tooltip_th
     assert prompt.question.kind == HAND and len(prompt.pages) == 3
     for tile in (tile for page in prompt.pages for tile in page.tiles):
         move, shown = prompt.question.move(tile.id), " ".join(effect.text for effect in tile.caption.effects)
-        for meter, sign in re.findall(r"(Threat|Home|Trust) ([+−])\d", move.text.partition("fails")[0]):
+        for meter, sign in re.findall(r"(Threat|Home|Chance of help) ([+−])\d", move.text.partition("fails")[0]):
             assert f"{meter} {'↑' if sign == '+' else '↓'}" in shown
             compared += 1
         assert all(number in move.text for number in re.findall(r"[\d.]+", tile.caption.price)) and move.text[1:] in tile.details
@@ -223,10 +223,12 @@ def test_players_at_one_screen_see_neither_the_cards_nor_the_ballot_of_the_other
     assert second.question.seat == screen.view.seat != voter and stage.note(f"scene.seat.{voter}").state == "Sealed ballot"
     assert not stage.has("sure to fail") and stage.ui.texts().count("It fails") == 1
     stage.key("m")
-    stage.key("b")
-    entries, listed = screen.game.branch.entries, {note.id for note in stage.ui.notes}
-    sealed = {f"tree.order.{index}" for index, entry in enumerate(entries) if entry["state"] == voter}
-    assert "tree.branch.0" in listed and sealed and sealed.isdisjoint(listed)
+    stage.key("k")
+    stage.click("history.topic.orders")
+    listed = [note.text for note in stage.ui.notes if note.id.startswith("history.list.")]
+    assert any(entry["state"] == voter for entry in screen.game.branch.entries)
+    assert stage.note("history.topic.orders").state == "on"
+    assert all(text.startswith(screen.view.state_name(screen.view.seat)) for text in listed)
     stage.app.close()
 
 

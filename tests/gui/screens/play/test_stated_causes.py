@@ -23,8 +23,8 @@ from sim.gui.screens.flow.briefing import Briefing
 from sim.gui.screens.flow.ending_briefs import calendar_brief, campaign_brief
 from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.loading import Loading
-from sim.gui.screens.play.motion import StillScreen
 from sim.gui.screens.play.prompts import prompt_of
+from sim.gui.screens.play.still import StillScreen
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat, mornings_of
 from sim.gui.screens.watch.vote import roll_call_beat

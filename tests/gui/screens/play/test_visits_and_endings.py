@@ -28,7 +28,7 @@ def check_visit(seen, brief):
         assert "↓" not in text or id == "visit:recall"
 
 
-@pytest.mark.parametrize("case", SUITES["quick-v3"].cases, ids=lambda case: case.key)
+@pytest.mark.parametrize("case", SUITES["quick-v4"].cases, ids=lambda case: case.key)
 def test_visits_show_both_sides_and_the_ending_follows_the_game(case):
     table, dice = case.start(), Random(case.seed)
     while (question := table.question) and (seen := Appeals(table.game, case.seat)).stage == "open":

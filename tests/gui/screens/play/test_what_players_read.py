@@ -59,10 +59,11 @@ def test_a_save_made_in_the_past_opens_in_the_seat_that_made_it(tmp_path):
 
 def test_the_voting_history_names_a_council_as_on_the_day_of_the_vote():
     stage = Stage(lambda app: map_screen(app, game_on("2003-03-03", "RUS")))
-    stage.app.top.view.open("votes")
-    stage.ui.memory["votes.words"] = "1999-"
+    stage.app.top.view.open("history", "votes")
+    stage.ui.memory["history.words"] = "1999-"
     stage.step()
-    assert "Collective Security Treaty" in stage.ui.texts() and "CSTO" not in stage.ui.texts()
+    bodies = {note.text.partition(":")[0] for note in stage.ui.notes if note.id.startswith("history.list.")}
+    assert "Collective Security Treaty" in bodies and "CSTO" not in bodies
     stage.app.close()
 
 

@@ -309,3 +309,15 @@ def test_escape_gives_the_arrows_back_after_tab():
         stage.step()
     assert stage.app.top is screen and (screen.act, screen.beat) != (OPENING, 0)
     stage.app.close()
+
+
+def test_the_timeline_gives_no_answer_away_before_its_vote():
+    stage, screen = watch("preserved-ussr")
+    votes = 0
+    for _ in each_beat(stage, screen):
+        beats = screen.programme.act(screen.history, screen.act, stage.ui.theme.palette_name).beats
+        if screen.is_crisis and any(beat.name == "roll call" for beat in beats[screen.beat + 1 :]):
+            assert not any(stage.note(f"watch.crisis.{act}").state for act in range(screen.act, screen.last_act))
+            votes += 1
+    assert votes >= screen.last_act
+    stage.app.close()

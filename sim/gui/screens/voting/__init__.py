@@ -1,1 +1,0 @@
-"""The panels on diplomacy and on past votes."""
