@@ -19,6 +19,7 @@ from sim.game.view.appeals import Appeals
 from sim.gui.screens.flow.featured_starts import featured_starts, tutorial_start
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.tutorial import begin
+from sim.gui.screens.play.answers import _tip_of
 from sim.gui.screens.play.still import StillScreen
 from sim.gui.screens.scene.chamber import ENEMY
 from sim.rules.orders.order import Order
@@ -154,7 +155,10 @@ def test_a_card_shows_the_price_and_the_direction_of_its_move_and_its_tooltip_th
         for meter, sign in re.findall(r"(Threat|Home|Chance of help) ([+−])\d", move.text.partition("fails")[0]):
             assert f"{meter} {'↑' if sign == '+' else '↓'}" in shown
             compared += 1
-        assert all(number in move.text for number in re.findall(r"[\d.]+", tile.caption.price)) and move.text[1:] in tile.details
+        assert all(number in move.text for number in re.findall(r"[\d.]+", tile.caption.price))
+        assert all(
+            figure in _tip_of(tile, 1, None).note for figure in re.findall(r"[+−]\d+", move.text.replace(tile.caption.price, ""))
+        )
     assert compared
     stage.hover("play.gauge.goals", "It is true today.", seconds=10)
     stage.key("n")

@@ -13,7 +13,7 @@ from sim.game.briefs.war_reports import rounded
 from sim.game.core.setup import Setup
 from sim.game.review.calendar_review import CalendarReview
 from sim.game.session import Game
-from sim.game.turns.questions import DECISION, PASS, VOTE
+from sim.game.turns.questions import DECISION, PASS, VOTE, Turn
 from sim.game.turns.table import Table
 from sim.game.view.council import Council
 from sim.game.watch.history import History
@@ -24,7 +24,7 @@ from sim.gui.screens.flow.ending_briefs import calendar_brief, campaign_brief
 from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.play.prompts import prompt_of
-from sim.gui.screens.play.still import StillScreen
+from sim.gui.screens.play.still import Still, StillScreen
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat, mornings_of
 from sim.gui.screens.watch.vote import roll_call_beat
@@ -117,8 +117,10 @@ def test_an_ending_says_if_the_front_halted_before_help_arrived(seed: int, has_h
 def test_a_vote_on_aid_warns_that_members_may_not_pay(invasion: str) -> None:
     table = Table.start(invasion, "TJK", ADDED_CRISIS, 270266624)
     table.play("asked-appeal:aid")
-    while table.question.kind != VOTE:
-        table.play(PASS)
+    while not (motions := table.game.motions()):
+        table.game.pass_time(table.game.day + 1, answers=False)
+    table.schedule.early = Turn("TJK", VOTE, motions[0])  # ministers would cast this ballot, unless the map calls it up
+    table.refresh()
     assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.wording.text
 
 
@@ -163,7 +165,7 @@ def test_a_states_panel_says_how_many_of_its_troops_are_fighting(invasion: str, 
 def test_the_tags_of_two_sides_stay_on_their_own_sides_of_the_line(vetoed: CrisisScene) -> None:
     first = mornings_of(vetoed.history, vetoed.episode).start
     scene = fighting_beat(vetoed, first, first + 4, "ARM").stage
-    stage = Stage(lambda app: StillScreen(app, scene, "", ""), (1280, 720), reduced_motion=True)
+    stage = Stage(lambda app: StillScreen(app, lambda: Still(scene, "")), (1280, 720), reduced_motion=True)
     for day in scene.war.days:
         stage.app.top.stage = scene._replace(war=scene.war._replace(days=(day,), pace=(1.0,), captions=("",)))
         stage.step(count=2)

@@ -12,9 +12,14 @@ from sim.gui.screens.flow.ending_briefs import calendar_brief
 from sim.gui.screens.flow.ending_choices import repayment_words
 from sim.gui.screens.scene.sites import site_of
 from sim.gui.settings import Settings
-from sim.seats.benchmark.suites import SUITES
+from sim.seats.benchmark.suites import Suite
 
 pytestmark = pytest.mark.extended
+
+SHORT_STARTS = Suite(
+    "short starts", ("armenia-2021", "siberia-convoy", "union-1996", "russia-2021"),
+    (("one-brigade", "ARM"), ("one-convoy", "SIB"), ("back-pay", "KAZ"), ("last-free-brigade", "RUS")), 3, 60_001,
+)  # fmt: skip
 
 
 def check_visit(seen, brief):
@@ -28,7 +33,7 @@ def check_visit(seen, brief):
         assert "↓" not in text or id == "visit:recall"
 
 
-@pytest.mark.parametrize("case", SUITES["quick-v4"].cases, ids=lambda case: case.key)
+@pytest.mark.parametrize("case", SHORT_STARTS.cases, ids=lambda case: case.key)
 def test_visits_show_both_sides_and_the_ending_follows_the_game(case):
     table, dice = case.start(), Random(case.seed)
     while (question := table.question) and (seen := Appeals(table.game, case.seat)).stage == "open":
