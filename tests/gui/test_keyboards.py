@@ -40,8 +40,8 @@ def use(player: Player, layout: str) -> None:
 
 
 def field(player: Player) -> str:
-    """What stands in the search field of the log."""
-    found = re.search(r"^#log\.search \[[^]]*\] (.*) \(field\)", player.screen(), re.M)
+    """What stands in the search field of the history."""
+    found = re.search(r"^#history\.search \[[^]]*\] (.*) \(field\)", player.screen(), re.M)
     return found.group(1) if found else ""
 
 
@@ -55,7 +55,7 @@ def test_shortcuts_work_and_are_shown_and_every_letter_is_written(player):
         player.wait(f"] {label}\n", 60)
         player.tool("mousemove", 1, 1)
         player.key("Escape")
-        player.key(str(F), until="#log.search [")
+        player.key(str(F), until="#history.search [")
         player.key(str(L))
         player.key(str(BESIDE_1))
         player.wait(f"] {letter}{beside} (field)", 60)
@@ -66,12 +66,12 @@ def test_shortcuts_work_and_are_shown_and_every_letter_is_written(player):
 @pytest.mark.extended
 def test_held_keys_repeat_in_full_screen_and_the_option_does_not_stay(player, tmp_path):
     player.wait("#time.day [")
-    player.key(str(F), until="#log.search [")
+    player.key(str(F), until="#history.search [")
     player.tool("type", "--delay", "60", "collective")
     player.wait("] collective (field)")
     player.tool("keydown", BACKSPACE)
     shorter = time.monotonic() + PATIENCE
-    while len(field(player)) > 4 and "search the events" not in player.screen():
+    while len(field(player)) > 4 and field(player) != "search":
         assert time.monotonic() < shorter, "a held key does not repeat"
         time.sleep(0.1)
     player.tool("keyup", BACKSPACE)

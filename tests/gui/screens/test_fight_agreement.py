@@ -43,7 +43,9 @@ def open_window(monkeypatch):
 
 def test_both_show_the_same_strengths(open_window):
     game, _, _ = before_the_vote(("KAZ",))
-    matter = Table(copy_of(game), ask=(PLAN,)).question.matter
+    table = Table(copy_of(game), ask=(PLAN,))
+    table.schedule.wars.asks_every_turn = True  # as in the window below
+    matter = table.question.matter
     stage, fight = open_window(game, (PLAN,), play_screen), matter["war"]
     screen = stage.app.top
     stage.until(lambda: screen.is_at_rest, 60)

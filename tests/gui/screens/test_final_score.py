@@ -23,6 +23,7 @@ from sim.gui.screens.flow.ending_briefs import GRANTED_WORDS
 from sim.gui.screens.play.news import TERMS
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.settings import StartRecord, won_on
+from sim.rules.orders.order import Order
 from sim.rules.vocab import history
 
 pytestmark = pytest.mark.extended
@@ -75,7 +76,7 @@ def test_the_ending_shows_outcomes_votes_and_pledges_beside_the_ministers_games(
     chance, wars = morning.outlook().troops, SeatView(game, SEAT).wars
     while wars.appeal() is None:
         game.pass_time(game.day + 1, answers=False)
-    expected = wars.rehearse("appeal", morning.crisis()).result()["appeal:collective_defence"].outcomes
+    expected = wars.rehearse(morning.crisis()).result()["appeal:collective_defence"].outcomes
     for one in (game, *idle):
         leave_to_ministers(one, one.last_day + 1)
     digest, stage, calendar = game.digest(), shown(game), Calendar(game, SEAT)
@@ -117,7 +118,7 @@ def test_a_fight_without_allies_is_accounted_for_before_the_ending(language):
     stage, screen = seated(game, language=language)
     seen = SeatView(game, SEAT)
     assert screen.round.prompt.question.move("appeal:mission") is not None
-    assert game.give(seen.wars.options("terms", seen.calendar.crisis())[1].order) is None
+    assert game.give(Order(SEAT, "command", "talks", seen.calendar.crisis())) is None
     screen.answer("appeal:mission")
     leave_to_ministers(game, game.last_day + 1)
     account, security = account_of(game, SEAT), seen.calendar.outcomes().security

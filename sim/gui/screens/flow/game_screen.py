@@ -143,6 +143,7 @@ class GameScreen:
         if ui.action("search"):
             self.view.open("history", self.view.shown if self.view.panel == "history" else None)
             ui.focus = ui.coming = "history.search"
+            ui.memory["history.words"] = ""
         if ui.action("council"):
             self._show_next_motion()
 
