@@ -71,5 +71,5 @@ def test_on_its_day_it_is_there(stage):
     view.open("state", "GAM")
     stage.step(count=3)
     assert not stage.has(TOLD) and stage.has("Treasury") and stage.has("Stability")
-    assert any(event.kind == "state appeared" for event in view.events())
+    assert any(event.kind == "state appeared" for event in view.game.events)
     assert any(action.refusal is None for action in view.seen.council.actions())

@@ -51,7 +51,7 @@ def test_larger_text_keeps_its_middle():
 
 
 def test_the_log_tells_of_a_crisis_in_words(stage):
-    texts = [event.text for event in stage.app.top.view.events() if event.kind == "crisis opened"]
+    texts = [event.text for event in stage.app.top.view.game.events if event.kind == "crisis opened"]
     assert "Unrest breaks out in Kazakhstan" in texts
     assert not any("0." in text for text in texts)
 
