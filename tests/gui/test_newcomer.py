@@ -132,7 +132,7 @@ def test_the_slider_of_troops_reaches_what_is_asked_and_a_bound_member_is_told_w
     view, seen = stage.app.top.view, {}
     while len(seen) < 2 and not game.is_over:
         leave_questions(view)
-        view.schedule.pass_time(game.day + 400)
+        game.pass_time(game.day + 400)  # the schedule would let ministers answer by the vote that was cast
         for one in view.waiting():
             if one.kind == "contribute":
                 view.dialog = None
