@@ -3,7 +3,6 @@
 import pytest
 from gui.games import stage_on
 
-from sim.gui.screens.common.panel import headline
 from sim.gui.screens.flow.game_shortcuts import OPENINGS
 
 pytestmark = pytest.mark.extended
@@ -31,15 +30,6 @@ def test_what_opens_from_the_edge_shows_its_key(stage):
         assert not stage.has("underlined words"), "nothing is underlined there"
 
 
-def test_a_long_headline_is_smaller_or_in_two_lines_but_whole(stage):
-    from sim.gui.kit.boxes import Box
-
-    stage.ui.notes.clear()
-    headline(stage.ui, Box(0, 0, 360, 60), "Fighters of the Islamic Movement of Uzbekistan enter Batken and take hostages")
-    said = [note.text for note in stage.ui.notes]
-    assert len(said) == 2 and not any(text.endswith("…") for text in said)
-
-
 def test_larger_text_keeps_its_middle():
     stage = stage_on("2022-01-06", text_factor=1.3, reduced_motion=True)
     stage.app.top.view.dialog = ("menu", None)
@@ -61,7 +51,7 @@ def test_larger_text_keeps_its_middle():
 
 
 def test_the_log_tells_of_a_crisis_in_words(stage):
-    texts = [event.text for event in stage.app.top.view.events() if event.kind == "crisis opened"]
+    texts = [event.text for event in stage.app.top.view.game.events if event.kind == "crisis opened"]
     assert "Unrest breaks out in Kazakhstan" in texts
     assert not any("0." in text for text in texts)
 

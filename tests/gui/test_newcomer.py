@@ -16,8 +16,8 @@ from sim.gui.map.modes import MODES
 from sim.gui.scaling import usual_scale
 from sim.gui.screens.common.decision_text import order_words
 from sim.gui.screens.common.icons import men
+from sim.gui.screens.common.vote_count import ballot_tip
 from sim.gui.screens.flow.game_screen import GameScreen
-from sim.gui.screens.voting.vote_count import ballot_tip
 from sim.rules.orders.order import Order
 from sim.rules.vocab import kinds
 
@@ -132,7 +132,7 @@ def test_the_slider_of_troops_reaches_what_is_asked_and_a_bound_member_is_told_w
     view, seen = stage.app.top.view, {}
     while len(seen) < 2 and not game.is_over:
         leave_questions(view)
-        view.schedule.pass_time(game.day + 400)
+        game.pass_time(game.day + 400)  # the schedule would let ministers answer by the vote that was cast
         for one in view.waiting():
             if one.kind == "contribute":
                 view.dialog = None
