@@ -12,7 +12,7 @@ import torch
 from transformers import AutoModelForCausalLM, AutoTokenizer, DynamicCache
 
 NAME = os.environ.get("ARTICLE4_MODEL", "HuggingFaceTB/SmolLM2-135M-Instruct")
-RULES = "You govern a state. Stay in office and reach your goals. Keep Threat low, and Home and Trust high."
+RULES = "You govern a state. Stay in office and reach your goals. Keep Threat low, and Home and Chance of help high."
 
 # Loading on import happens once per process, and does not count towards the time limit of a move.
 tokenizer = AutoTokenizer.from_pretrained(NAME)

@@ -149,7 +149,7 @@ class GameReadings(Bargaining, GameRecord):
         return self.space.digest()
 
     def meters(self, state: str) -> Meters:
-        """Return a state's Threat, Home and Trust today, each from 0 to 100 (`sim.rules.living_history.meters`)."""
+        """Return a state's Threat, Home and Chance of help today, each from 0 to 100 (`sim.rules.living_history.meters`)."""
         state = self.names.state_id(state)
         saved = self._saved_standing(state)
         return (saved and saved.meters) or self.measure_meters(state)

@@ -8,7 +8,7 @@ from sim.narration.names import date_text, sentence_case
 from sim.narration.places import Places
 from sim.narration.secretaries import Secretaries
 from sim.narration.sentences import EventContext, describe_event
-from sim.narration.war_fronts import follow_wars, front_words, has_other_war, open_wars
+from sim.narration.war_fronts import civil_wars, follow_wars, front_words, has_other_war, open_wars
 from sim.rules.living_history import coefficients
 from sim.rules.vocab import history, kinds
 from sim.rules.world.layout import World
@@ -42,7 +42,7 @@ class Narrator:
         self.wars: set[int] = set()
         """The scripted events that were weighed as wars."""
         self._headlines: dict[tuple[int, str], int] = {}
-        self._open_wars = {} if world is None else open_wars(world)
+        self._open_wars = {} if world is None else open_wars(world) | civil_wars(world)
 
     def is_within_war(self, row: np.record) -> bool:
         """Return whether the two states of a row about one crisis are also fighting another war."""

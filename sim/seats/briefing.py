@@ -17,8 +17,8 @@ RULES = translatable((
     "Your score, from 0 to 100, is the weighted share of your goals that you reach. If your government falls, your open "
     "goals are lost.",
     "Three meters run from 0 to 100. Threat is the risk of invasion or a rising: keep it low. Home is your hold on power: "
-    "keep it high. Trust is the chance that allies defend you: keep it high. Influence and money pay for moves, and are "
-    "replenished over time.",
+    "keep it high. Chance of help is how likely allies are to defend you: keep it high. Influence and money pay for moves, "
+    "and are replenished over time.",
     "Each month brings up to three cards, which you answer one by one. Appeals, offers, votes and fights come when they are "
     "due.",
     "Before you vote you may lobby, offer a deal for another member's vote, or ask a price for your own. Each uses one of "

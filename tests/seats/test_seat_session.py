@@ -111,7 +111,9 @@ def test_without_numbers_no_effect_or_chance_is_shown():
         for _ in range(9):
             views = [session.view(), *(session.explain(serial) for serial in session.game.motions())]
             for view in views:
-                text = re.sub(r"Rule: .*|\((Office|Independence|Influence|Money|Will)([^()]|\([^()]*\))*\)", "", view.text)  # a price stands in brackets
+                text = re.sub(
+                    r"Rule: .*|\((Office|Independence|Influence|Money|Will)([^()]|\([^()]*\))*\)", "", view.text
+                )  # a price stands in brackets
                 assert not re.search(r"\d\s?%|[+\u2212]\d|[↑↓→]|probably|almost sure", text), text
                 assert not keys_in(view.facts) & {*FORECASTS, "motives"}
             kinds_seen.add(views[0].facts["kind"])

@@ -19,6 +19,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.crises.appeals import is_before_council
 from sim.rules.world.crises.rounds import TIRED, has_rounds
+from sim.rules.world.journeys import troops_in_host
 from sim.rules.world.layout import Setting, World
 from sim.rules.world.military.arrivals import troops_there
 from sim.rules.world.troops import side_helped
@@ -222,7 +223,7 @@ def forces_in(world: World, slot: int) -> Iterator[Force]:
     for row, unit in enumerate(world.formations[slot].copy()):
         men, sector = float(unit["men"] * (1.0 - unit["en_route"])), int(unit["stood"])
         landed = float(call(troops_by, unit, int(today))) if unit["guest"] else men
-        men = min(men, landed)
+        men = min(men, landed) - (_leaving_base(world, slot, int(unit["owner"])) if unit["stationed"] else 0.0)
         if men >= 1.0 and (row < words.FIRST[2] or unit["arrives"] <= today):
             along = 1.0 - float(unit["depth"] / (world.theatre_places["km"][slot, sector] + TOWN_KM)) if is_front else 1.0
             goal = int(unit["place"]) if unit["marched"] > 0.0 else sector
@@ -234,6 +235,17 @@ def forces_in(world: World, slot: int) -> Iterator[Force]:
                 row, side, owner, is_guest, men, float(unit["skill"]), sector, along, goal, min(1.0, crossed),
                 landed - men, bool(unit["stationed"]), is_on_line,
             )  # fmt: skip
+
+
+def _leaving_base(world: World, slot: int, owner: int) -> float:
+    """Return the troops that join a contingent from their base today. The engine takes them from it only when the day begins."""
+    forces, today = world.deployments, int(world.now["day"][0])
+    is_here = (forces["serial"] > 0) & (forces["crisis"] == world.theatres["crisis"][slot])
+    joining = np.flatnonzero(is_here & (world.contingents["arrives"][:, owner] == today)).tolist()
+    return sum(
+        min(call(troops_there, world.contingents[force, owner], today), call(troops_in_host, world, force, owner))
+        for force in joining
+    )
 
 
 def _help(world: World, slot: int, serial: int) -> Iterator[Help]:

@@ -3,8 +3,8 @@
 from pydantic import BaseModel, ValidationError
 
 from sim.game.battles.battle import next_turn
-from sim.game.battles.calls import is_call
 from sim.game.session import Game
+from sim.game.turns.kinds.decision import is_in_plan
 from sim.game.turns.kinds.listing import KINDS
 from sim.game.turns.kinds.plan import TurningPoint
 from sim.game.turns.memory import Key, turn_of
@@ -83,7 +83,7 @@ def _question_of_older_save(schedule: Schedule, is_of_table: bool) -> Turn | Non
 
 def _was_put(schedule: Schedule, decision: OpenDecision) -> bool:
     game, turn = schedule.game, turn_of(decision)
-    if turn.kind not in schedule.ask or schedule.is_closed(turn) or is_call(game, decision):
+    if turn.kind not in schedule.ask or schedule.is_closed(turn) or is_in_plan(schedule, decision):
         return False
     calendar, cabinet = Calendar(game, turn.seat), game.cabinets.get(turn.seat)
     if calendar.exists and calendar.stage == "open":

@@ -189,7 +189,7 @@ HOME_METER = question(
     example="home_meter(KGZ) > 50", high=100.0,
 )  # fmt: skip
 TRUST_METER = question(
-    "trust_meter", (STATE,), A_NUMBER, "the Trust meter, 0 to 100: the chance that allies send troops against an attack",
+    "trust_meter", (STATE,), A_NUMBER, "the meter Chance of help, 0 to 100: the chance that allies send troops against an attack",
     example="trust_meter(KGZ) > 50", high=100.0,
 )  # fmt: skip
 PLACE_HELD = question(

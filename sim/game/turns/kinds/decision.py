@@ -17,7 +17,7 @@ from sim.game.turns.kinds.base import Kind
 from sim.game.turns.kinds.cards import card_facts, card_moves, leave_card
 from sim.game.turns.memory import Memory, turn_of
 from sim.game.turns.positions import answer_by_position, has_relief_to_choose
-from sim.game.turns.questions import CATEGORIES, DECISION, VOTE, Facts, Move, Turn
+from sim.game.turns.questions import CATEGORIES, DECISION, PLAN, VOTE, Facts, Move, Turn
 from sim.game.turns.routine import is_grave, is_routine_offer
 from sim.game.view.calendar import DECISIONS, Calendar
 from sim.game.view.cards import Cards
@@ -77,8 +77,10 @@ class Decision(Kind):
         return True
 
     def is_due(self) -> bool:
-        """Return whether the decision is put. A patron's price and a second appeal are among the answers of a war."""
-        return super().is_due() and not self._is_beside_main_war() and not is_call(self.game, self.decision) and self.matters()
+        """Return whether the decision is put."""
+        return (
+            super().is_due() and not self._is_beside_main_war() and not is_in_plan(self.memory, self.decision) and self.matters()
+        )
 
     def matters(self) -> bool:
         """Return whether the decision is more than routine, and no earlier answer or card settles it."""
@@ -208,6 +210,11 @@ class Decision(Kind):
         for seat in memory.seats if self.name == DECISION else ():
             if seat != self.seat:
                 memory.closed -= {memory.key(turn_of(one)) for one in self.game.waiting(seat) if one.kind == VOTE}
+
+
+def is_in_plan(memory: Memory, decision: OpenDecision) -> bool:
+    """Return whether a plan answers a decision: always a patron's price, and a second appeal if plans are asked for."""
+    return is_call(memory.game, decision) and (PLAN in memory.ask or decision.kind == "price")
 
 
 def crisis_of(game: Game, decision: OpenDecision) -> int:

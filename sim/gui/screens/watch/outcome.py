@@ -14,7 +14,7 @@ from sim.narration.names import sentence_case
 from sim.narration.refusals import MANY
 from sim.narration.script import crises_off_land, outcome_to_tell
 from sim.narration.sentences import EventContext
-from sim.narration.war_fronts import front_words
+from sim.narration.war_fronts import civil_wars, front_words
 from sim.rules.vocab import deeds, kinds
 from sim.rules.vocab.theatre import HELD_OUT, SETTLED
 
@@ -30,18 +30,7 @@ def outcome_title(scene: CrisisScene, later: Chamber) -> str:
     row = outcome_to_tell(episode.opening, episode.ending, is_open_land)
     row.value = 0.0  # the deaths stand on the map
     context = EventContext(episode.ending, later.names, language=chosen["language"])
-    return sentence_case(front_words(later.wars, context) or _civil_war_words(scene, later)) or scene.sentence(row)
-
-
-def _civil_war_words(scene: CrisisScene, later: Chamber) -> str:
-    """Return the clause for the end of a fight that would read as peace although a civil war goes on in that state; else ""."""
-    episode, crises = scene.episode, later.space.world.crises
-    is_other = (
-        (crises["stage"] == kinds.CRISIS_OPEN) & (crises["target"] == episode.target) & (crises["serial"] != episode.serial)
-    )
-    if episode.outcome != SETTLED or scene.enemy >= 0 or not (is_other & (crises["kind"] == kinds.INSURGENCY)).any():
-        return ""
-    return translate("one fight in {state} is settled, but its civil war goes on", state=scene.target)
+    return sentence_case(front_words(later.wars | civil_wars(later.space.world), context)) or scene.sentence(row)
 
 
 def outcome_beat(scene: CrisisScene) -> Beat:

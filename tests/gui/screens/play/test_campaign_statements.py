@@ -1,6 +1,7 @@
 """What a campaign's gauges, cards and news say is true, nothing important stays in the log, and no screen is a dead end."""
 
 from datetime import date
+from itertools import pairwise
 from types import SimpleNamespace
 
 import numpy as np
@@ -150,6 +151,19 @@ def test_an_allys_base_stays_on_the_war_map_until_it_joins_the_contingent(seed, 
         world, russia = game.space.world, game.names.state("RUS")
         forces = forces_in(world, theatre_of(game.space, world.main_fight["crisis"].item(0)))
         assert sum(one.men for one in forces if one.owner == russia) > 1000, game.today
+
+
+def test_a_base_is_counted_once_on_the_morning_on_which_it_joins_the_contingent(tmp_path):
+    (path := tmp_path / "invasion.yaml").write_text(
+        "format: 9\nextends: real-timeline\nstart: 2023-03-01\n"
+        "events: {invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}}\n"
+    )
+    game, counts = campaign((str(path), "TJK", "added-crisis"), 1), []
+    for day in range(2, 11):
+        game.pass_time(game.first_day + day, answers=False)
+        forces = forces_in(game.space.world, theatre_of(game.space, game.space.world.main_fight["crisis"].item(0)))
+        counts.append(sum(one.men for one in forces if one.owner == game.names.state("RUS")))
+    assert counts[-1] > 2 * counts[0] and all(later > 0.9 * earlier for earlier, later in pairwise(counts)), counts
 
 
 def test_the_union_is_red_unless_the_map_has_an_enemy():
