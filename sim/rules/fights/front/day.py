@@ -66,7 +66,7 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
     key, is_turn = partial_key(seed, L_COURSE, derive_key(contest.occasion, contest.turn, 0)), today >= contest.next_turn
     contest.held_fire, fallen = 0 if is_turn else contest.held_fire, fallen_places(world, theatre)
     objective = world.theatre_places[theatre, contest.objective]
-    was_besieged = is_besieged(objective)
+    is_capital_free = objective.kind == words.CAPITAL and not is_besieged(objective)
     weigh_commitment(world, setting, theatre)
     sample_reaction(world, setting, theatre, key)
     if contest.standoff in (words.HELD_OUT, words.SETTLED):  # the attacker has withdrawn after the council's answer
@@ -94,6 +94,6 @@ def simulate_front_day(world: WorldRows, setting: SettingRows, theatre: int, see
         count_turn(world, theatre)
     if is_round(contest, today):
         contest.round_on = today + int(setting.parameters[0].war_round)
-    if fallen_places(world, theatre) != fallen or (is_besieged(objective) and not was_besieged):
+    if fallen_places(world, theatre) != fallen or (is_capital_free and is_besieged(objective)):
         contest.round_on = today + 1
     contest.next_step = today + 1
