@@ -5,7 +5,7 @@ from statistics import fmean
 
 from sim.game.battles.war_plans import WarPlans
 from sim.game.session import Game
-from sim.game.turns.questions import PASS, PLAN, WINDOW_KINDS
+from sim.game.turns.questions import PASS, PLAN
 from sim.game.turns.table import Table
 from sim.gui.app import App
 from sim.gui.kit.boxes import Box
@@ -41,7 +41,7 @@ def game_at_war(scenario: Path) -> Game:
         LookupError: If no game of `SEEDS` asks such a question.
     """
     for seed in SEEDS:
-        table = Table.start(str(scenario), "TJK", ADDED_CRISIS, seed, WINDOW_KINDS)
+        table = Table.start(str(scenario), "TJK", ADDED_CRISIS, seed)
         while (question := table.question) is not None:
             if question.kind == PLAN and shows_every_part(table.schedule.wars.plans(question.turn)):
                 return table.game

@@ -102,7 +102,7 @@ def test_the_table_of_dependencies_names_each_one_and_the_extras_are_told():
         assert "<" in entry or entry.startswith("article4[") or entry.startswith("types-"), f"{entry} has no upper bound"
 
 
-NEED_AN_EXTRA = ("mcp_server.py", "environment.py", "article4_v1.py", "summits_v1.py", "single_seat.py", "viz.py")
+NEED_AN_EXTRA = ("mcp_server.py", "environment.py", "article4_v1.py", "summits_v1.py", "single_seat.py", "features.py", "viz.py")
 """Modules that are imported only on request, behind a message that names the extra."""
 
 
