@@ -181,6 +181,16 @@ def play_moves(table: Table) -> None:
         table.play(next((move for move in question.answers if move.id.rpartition(":")[2] in EAGER), PASS))
 
 
+def play_war() -> None:
+    """Play an invasion as its target, for the plans, and as an ally, for a contingent."""
+    Path("invasion.yaml").write_text(
+        "format: 9\nextends: real-timeline\nstart: 2023-03-01\n"
+        "events: {invasion: {at: 2023-05-01, crisis: {kind: aggression, target: TJK, by: AFG, men: 30000}}}\n"
+    )
+    for seat in ("TJK", "RUS"):
+        play_moves(Table.start("invasion.yaml", seat, "added-crisis", 3))
+
+
 def play_calendar() -> None:
     """Pledge and table all that a calendar allows, read each new kind of its decisions, and draw its screen."""
     table = Table.start("armenia-2020", "ARM", "ceasefire", ask=(DECISION,))
@@ -252,6 +262,7 @@ if __name__ == "__main__":
         record_drawing(table)
     if len(sys.argv) > 1:
         program.SHIPPED = Path(sys.argv[1])
+    play_war()
     play_calendar()
     play_tutorial()
     revisit(play_short_game())

@@ -24,7 +24,8 @@ from sim.gui.screens.flow.ending import Ending
 from sim.gui.screens.play.meter_news import record_meters, shifts_between
 from sim.gui.screens.play.screen import PlayScreen
 from sim.gui.screens.watch.beats import chamber_on
-from sim.gui.screens.watch.outcome import _civil_war_words
+from sim.narration.sentences import EventContext, Row
+from sim.narration.war_fronts import civil_wars, front_words
 from sim.rules.orders.meter_readings import read_meters
 from sim.rules.orders.troop_orders import theatre_of
 from sim.rules.vocab import kinds
@@ -134,9 +135,9 @@ def test_peacekeepers_do_not_harm_a_goal_that_allows_them(monkeypatch):
 @pytest.mark.parametrize(("stage", "words"), [(kinds.CRISIS_OPEN, "its civil war goes on"), (0, "")])
 def test_a_settlement_is_no_peace_while_a_civil_war_goes_on(stage, words):
     crises = np.array([(1, 3, kinds.INSURGENCY, stage)], [(name, int) for name in ("serial", "target", "kind", "stage")])
-    scene = SimpleNamespace(episode=SimpleNamespace(serial=2, target=3, outcome=SETTLED), enemy=-1, target="Tajikistan")
-    later = SimpleNamespace(space=SimpleNamespace(world=SimpleNamespace(crises=crises)))
-    assert _civil_war_words(scene, later).partition(", but ")[2] == words
+    names = Game.start("real-timeline", 1).names
+    row = Row(1, 1, kinds.E_OUTCOME, 3, -1, -1, 2, SETTLED, 0.0)
+    assert front_words(civil_wars(SimpleNamespace(crises=crises)), EventContext(row, names)).partition(", but ")[2] == words
 
 
 @pytest.mark.parametrize("seed", [352659040, 784384085])
