@@ -147,7 +147,7 @@ def read_matter(table: Table, question: Question) -> Facts:
     """Return what the features use of a question's matter. The full facts of a vote or of a calendar's step are slower."""
     game, seat, subject = table.game, question.seat, question.turn.subject
     if question.kind == PLAN:
-        war = question.matter["war"]
+        war = question.numbers["war"]
         units, places = {one["unit"]: one["men"] for one in war["units"]}, {one["place"]: one for one in war["places"]}
         troops = max(1, sum(units.values()) + sum(one["enemy"] for one in war["places"]))
         return {**war, "units": units, "places": places, "all_troops": troops}

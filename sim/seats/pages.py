@@ -21,7 +21,7 @@ def check_slots(slots: int) -> None:
 def describe_page(question: Question, moves: Mapping[int, Move]) -> str:
     """Return a question as text, with the moves of one page under their slots."""
     listed = (f"{slot}. {move.id}: {move.text}" for slot, move in moves.items())
-    return "\n".join([question.situation.text, question.wording.text, *listed])
+    return "\n".join([question.describe_seat().text, question.matter.text, *listed])
 
 
 def pages_of(question: Question, room: int, has_initiatives: bool) -> Iterator[Page]:

@@ -166,8 +166,11 @@ class SeatSession:
         else:
             listed, others = (question.moves, question.initiatives) if initiatives else (short_list(self.table, question), ())
             moves = (*listed, *others)
-            matter = question.wording._replace(facts=question.matter)
-            parts = [self._switched(question.situation), self._switched(matter), self._listing(question, listed, others)]
+            parts = [
+                self._switched(question.describe_seat()),
+                self._switched(question.matter),
+                self._listing(question, listed, others),
+            ]
             if self.numbers and question.stakes:
                 parts.insert(-1, Description(question.stakes, {}))
         for part in parts:
@@ -301,7 +304,7 @@ class SeatSession:
         for title, moves in ((translate("Moves:", language), listed), (translate("Initiatives:", language), initiatives)):
             lines += [title] if moves else []
             for move in moves:
-                text, facts, _ = self._switched(move.description._replace(facts=move.facts))
+                text, facts, _ = self._switched(move.description)
                 lines.append(f"- {move.id}: {text}")
                 hidden = ("acceptance",) if facts.get("to_player") else ()  # it would be the answer of that player's ministers
                 shown = {key: value for key, value in facts.items() if key not in hidden}
@@ -370,9 +373,9 @@ def short_list(table: Table, question: Question) -> tuple[Move, ...]:
     if question.kind != VOTE:
         return question.moves
     if Calendar(table.game, question.seat).exists:
-        is_own = question.matter["motion"]["proposer"] == question.seat
+        is_own = question.numbers["motion"]["proposer"] == question.seat
         return (*question.answers, *(best_offers(table, "yes")[:OFFERS_LISTED] if is_own else ()))
-    leanings = question.matter["motion"]["yes"]
+    leanings = question.numbers["motion"]["yes"]
     computers = sorted((state for state in leanings if state not in table.seats), key=leanings.get)
     skipped = computers[MEMBERS_LISTED:]
     return tuple(

@@ -9,8 +9,3 @@ def scenario_keys(schema):
     current = [key for part in (schema, *schema["$defs"].values()) for key in part.get("properties", ())]
     former = [key for kind in KINDS.values() for key in (*kind.renamed, *kind.dropped)]
     return [*current, *former, *list_former_keys("if"), *PastEntry.model_fields]
-
-
-def seat_facts(question):
-    """Return the seat's own part of `question.facts`."""
-    return question.situation.facts

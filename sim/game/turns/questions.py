@@ -34,6 +34,9 @@ FORECASTS = frozenset((
 ))  # fmt: skip
 """The keys of facts that hold printed effects and chances, as opposed to the situation and prices."""
 
+QUESTION_READINGS = (
+    "describe", "list_bargains", "list_initiatives", "describe_seat", "describe_stakes", "describe_briefly", "measure",
+)  # fmt: skip
 MOVE_READINGS = ("description", "facts", "numbers")
 
 
@@ -81,8 +84,8 @@ class Move:
         order: The order that it gives, if it is a single one.
         option: The option that it chooses in an open decision, directly or on a card.
         ends_turn: Whether the question is closed afterwards. Otherwise it is put again, with the remaining moves.
-        measure: Computes `facts`, where `describe` gives only the words.
         estimate: Computes `numbers`, where that is much faster than `facts`.
+        measure: Computes `facts`, where that is much faster than `describe`.
     """
 
     id: str
@@ -92,12 +95,12 @@ class Move:
     order: Order | None = field(default=None, repr=False)
     ends_turn: bool = False
     option: str = ""
-    measure: Callable[[], Facts] | None = field(default=None, repr=False)
     estimate: Callable[[], Facts] | None = field(default=None, repr=False)
+    measure: Callable[[], Facts] | None = field(default=None, repr=False)
 
     @cached_property
     def description(self) -> Description:
-        """The move in words. Use `facts` for its data."""
+        """The move in words and as data."""
         return self.describe()
 
     @property
@@ -116,18 +119,6 @@ class Move:
         return self.facts if self.estimate is None else self.estimate()
 
 
-class Parts(NamedTuple):
-    """The functions that compute the costly parts of a `Question`, by their names there."""
-
-    further_moves: Callable[[], Iterable[Move]]
-    initiatives: Callable[[], Iterable[Move]]
-    situation: Callable[[], Description]
-    briefs: Callable[[], tuple[Brief, ...]]
-    wording: Callable[[], Description]
-    matter: Callable[[], Facts]
-    stakes: Callable[[], str]
-
-
 @dataclass(eq=False)
 class Question:
     """What one seat is asked now. It holds only what that seat's screen shows.
@@ -142,18 +133,24 @@ class Question:
     turn: Turn
     day: date
     answers: tuple[Move, ...]
-    parts: Parts = field(repr=False)
+    describe: Callable[[], Description] = field(repr=False)
+    list_bargains: Callable[[], Iterable[Move]] = field(repr=False)
+    list_initiatives: Callable[[], Iterable[Move]] = field(repr=False)
+    describe_seat: Callable[[], Description] = field(repr=False)
     language: str = field(default=ENGLISH, repr=False)
+    describe_stakes: Callable[[], str] = field(default=str, repr=False)
+    describe_briefly: Callable[[], tuple[Brief, ...]] = field(default=tuple, repr=False)
+    measure: Callable[[], Facts] = field(default=dict, repr=False)
 
     @cached_property
     def moves(self) -> tuple[Move, ...]:
         """The answers, followed by the ways to bargain first, or by the orders to single units."""
-        return (*self.answers, *self.parts.further_moves())
+        return (*self.answers, *self.list_bargains())
 
     @cached_property
     def initiatives(self) -> tuple[Move, ...]:
         """The moves that the window's panels offer at any time, such as tabling a motion. They leave the question open."""
-        return tuple(self.parts.initiatives())
+        return tuple(self.list_initiatives())
 
     @property
     def seat(self) -> str:
@@ -166,42 +163,40 @@ class Question:
         return self.turn.kind
 
     @cached_property
-    def situation(self) -> Description:
-        """The seat's meters, means and goals."""
-        return self.parts.situation()
+    def matter(self) -> Description:
+        """What the question is about, without the seat's situation and the moves."""
+        return self.describe()
 
     @cached_property
-    def wording(self) -> Description:
-        """The `briefs` as text, without the moves."""
-        return self.parts.wording()
+    def numbers(self) -> Facts:
+        """The facts of the `matter`, which are quicker to compute than its words."""
+        return self.measure()
 
     @cached_property
-    def matter(self) -> Facts:
-        """What the question is about, as data."""
-        return self.parts.matter()
+    def _description(self) -> Description:
+        return self.describe_seat().then(self.matter)
 
     @cached_property
     def briefs(self) -> tuple[Brief, ...]:
         """The matter as the window shows it; for the month's cards, each card. It is no part of the stable interface."""
-        return self.parts.briefs()
+        return self.describe_briefly()
 
     @cached_property
     def stakes(self) -> str:
         """For a vote, what follows if the motion passes and if it is blocked; otherwise "". This takes up to a second."""
-        return self.parts.stakes()
+        return self.describe_stakes()
 
     @property
     def text(self) -> str:
         """The seat's situation, the matter, its stakes and the moves as plain text."""
         stakes, listed = [self.stakes] if self.stakes else [], (f"- {move.id}: {move.text}" for move in self.moves)
-        return "\n".join([self.situation.text, self.wording.text, *stakes, translate("Moves:", self.language), *listed])
+        return "\n".join([self._description.text, *stakes, translate("Moves:", self.language), *listed])
 
     @property
     def facts(self) -> Facts:
         """The content of `text` as data, except the `stakes`."""
         moves = [{"id": move.id, "category": move.category, "text": move.text, **move.facts} for move in self.moves]
-        head = {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat()}
-        return {**head, **self.situation.facts, **self.matter, "moves": moves}
+        return {"seat": self.seat, "kind": self.kind, "day": self.day.isoformat(), **self._description.facts, "moves": moves}
 
     def move(self, id: str) -> Move | None:
         """Return the move or initiative with this id, or None."""
@@ -216,12 +211,13 @@ class Question:
         again = cache(put_again)
 
         def part(name: str) -> Any:
-            return getattr(again().parts, name)()
+            return getattr(again(), name)()
 
         def of_move(id: str, name: str) -> Any:
             return getattr(again().move(id), name)
 
-        self.parts = Parts(*(partial(part, name) for name in Parts._fields))
+        for name in QUESTION_READINGS:
+            setattr(self, name, partial(part, name))
         for move in (*vars(self).get("moves", self.answers), *vars(self).get("initiatives", ())):
             move.describe, move.measure, move.estimate = (partial(of_move, move.id, name) for name in MOVE_READINGS)
 

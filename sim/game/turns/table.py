@@ -16,11 +16,10 @@ from sim.game.turns.finance_moves import explain_refused_move
 from sim.game.turns.kinds.listing import KINDS
 from sim.game.turns.memory import Key, Memory
 from sim.game.turns.pickling import pickle_parts, unpickle_parts
-from sim.game.turns.questions import PASS, Description, ExpiredQuestion, IllegalMove, Move, Parts, Question, Turn
+from sim.game.turns.questions import PASS, Description, ExpiredQuestion, IllegalMove, Move, Question, Turn
 from sim.game.turns.saved_schedule import note_schedule, restore_schedule
 from sim.game.turns.schedule import Schedule
 from sim.game.turns.situation import situation
-from sim.game.turns.text import describe_briefs
 from sim.game.view.finances import Finances
 from sim.utils.language.messages import Message
 from sim.utils.language.translation import ENGLISH, names_in, require_language, translate
@@ -207,13 +206,12 @@ class Table:
             schedule.close(turn)
             return None
         passing = Move(PASS, PASS, kind.leave, lambda: Description(translate(kind.passing, language), {}), ends_turn=True)
-        parts = Parts(
-            kind.further_moves, partial(initiatives, game, turn.seat), partial(situation, game, turn.seat), lambda: kind.briefs,
-            lambda: describe_briefs(kind.briefs, game.names), kind.facts, kind.stakes,
-        )  # fmt: skip
         ids = [move.id for move in answers]
         self._recall = partial(self._put_again, schedule.key(turn), game.given_today, schedule.early, ids, language)
-        return Question(turn, game.today, (passing, *answers), parts, language)
+        return Question(
+            turn, game.today, (passing, *answers), kind.describe, kind.further_moves, partial(initiatives, game, turn.seat),
+            partial(situation, game, turn.seat), language, kind.stakes, lambda: kind.briefs, kind.facts,
+        )  # fmt: skip
 
     def _put_again(self, key: Key, orders: int, early: Turn | None, answers: list[str], language: str) -> Question:
         """Return an earlier question in a copy of the game. It followed so many `orders` of its day, with these `answers`."""

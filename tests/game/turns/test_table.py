@@ -178,7 +178,7 @@ def test_an_initiative_leaves_the_question_open():
 def test_a_contingent_is_arranged_before_it_is_sent():
     table = january(("KAZ", "BLR", "RUS", "ARM", "KGZ", "TJK"))  # so that nobody blocks the motion
     until_vote(table)
-    while "contingents" not in (question := table.question).matter or question.seat != "BLR":
+    while "contingents" not in (question := table.question).numbers or question.seat != "BLR":
         table.play((question.seat != "BLR" and question.move("vote:yes")) or "pass")  # a ballot of its own would answer for it
     arrangement = next(move for move in question.moves if move not in question.answers)
     table.play(arrangement)

@@ -45,7 +45,7 @@ def test_both_show_the_same_strengths(open_window):
     game, _, _ = before_the_vote(("KAZ",))
     table = Table(copy_of(game), ask=(PLAN,))
     table.schedule.wars.asks_every_turn = True  # as in the window below
-    matter = table.question.matter
+    matter = table.question.numbers
     stage, fight = open_window(game, (PLAN,), play_screen), matter["war"]
     screen = stage.app.top
     stage.until(lambda: screen.is_at_rest, 60)
@@ -59,7 +59,7 @@ def test_both_show_the_same_strengths(open_window):
 
 def test_both_show_the_same_contingents(open_window):
     game, _ = after_the_vote("yes", ("RUS",))
-    matter = Table(copy_of(game), ask=(DECISION,)).question.matter
+    matter = Table(copy_of(game), ask=(DECISION,)).question.numbers
     stage = open_window(game, (DECISION,))
     stage.app.top.view.open("actions", "forces")
     stage.step(count=2)

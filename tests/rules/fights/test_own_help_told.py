@@ -108,14 +108,14 @@ def test_only_an_agent_that_opts_in_is_asked(unasked, decides, is_asked):
 @pytest.mark.parametrize("option", ["yes", "no"])
 def test_a_player_in_the_patrons_seat_decides(unasked, option, tmp_path):
     table = Table.start(unasked, "RUS", ask=("decision",))
-    while table.question.matter.get("decision") != "own_help":
+    while table.question.numbers.get("decision") != "own_help":
         table.play("pass")
     question = table.question
     assert "Ukraine has invaded Belarus, which has not asked the CSTO for troops." in question.text
     assert [brief.ask for brief in question.briefs] == ["What do you send?"]
     features = question_features(table.game, question, read_matter(table, question))
     assert features["decision_own_help"] == 1.0 and features.keys() <= {*QUESTION_FEATURES}
-    troops, table = question.matter["troops"], Table.load(table.save(tmp_path / "asked.article4"))
+    troops, table = question.numbers["troops"], Table.load(table.save(tmp_path / "asked.article4"))
     table.play("send:all" if option == "yes" else "own_help:no")
     table.game.pass_time(AFTER.toordinal(), answers=False)
     sent = [round(event.value) for event in table.game.events if event.kind == "troops sent" and event.whom == "BLR"]

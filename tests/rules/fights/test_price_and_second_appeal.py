@@ -135,7 +135,7 @@ def test_only_an_agent_that_opts_in_answers_a_price(unasked, decides, is_asked):
 def test_a_player_pays_the_price_that_is_stated_unless_plans_are_left_to_ministers(unasked):
     program = Table.start(unasked, "TJK", "added-crisis", 1, ("decision",))
     while program.question is not None:
-        assert program.question.matter.get("decision") != "price"
+        assert program.question.numbers.get("decision") != "price"
         program.play(PASS)
     assert any(event.kind == "price asked" for event in program.game.events)
     table = Table.start(unasked, "TJK", "added-crisis", 1)

@@ -7,7 +7,7 @@ from typing import ClassVar
 from sim.game.briefs.records import Brief
 from sim.game.turns.memory import Memory
 from sim.game.turns.questions import Description, Facts, Move, Turn
-from sim.game.turns.text import describe_caption
+from sim.game.turns.text import describe_briefs, describe_caption
 from sim.rules.orders.edits import Refusal
 from sim.rules.orders.order import Order
 from sim.rules.vocab.calendar import NEVER
@@ -90,6 +90,10 @@ class Kind:
         """The result of `brief`."""
         return tuple(self.brief())
 
+    def describe(self) -> Description:
+        """Return the matter in words and as data."""
+        return describe_briefs(self.briefs, self.game.names)._replace(facts=self.facts())
+
     def answer(
         self,
         id: str,
@@ -100,7 +104,8 @@ class Kind:
     ) -> Move:
         """Return a move that ends the turn, and that its caption words. `order` is the one that answers an open decision."""
         option = "" if order is None else order.option
-        return Move(id, category, make, partial(self._describe, id), order, ends_turn=True, option=option, measure=facts)
+        return Move(id, category, make, partial(self._describe, id, facts), order, ends_turn=True, option=option, measure=facts)
 
-    def _describe(self, id: str) -> Description:
-        return describe_caption(next(brief.captions[id] for brief in self.briefs if id in brief.captions))
+    def _describe(self, id: str, facts: Callable[[], Facts]) -> Description:
+        caption = next(brief.captions[id] for brief in self.briefs if id in brief.captions)
+        return describe_caption(caption)._replace(facts=facts())

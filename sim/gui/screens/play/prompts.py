@@ -79,7 +79,7 @@ def _bargains(question: Question) -> Sequence[Move]:
     if any(move.id.startswith("send:") for move in question.answers):  # they set the caveat
         return [move for move in moves if move.order and move.order.option not in CAVEATS]
     if question.kind == VOTE and moves:
-        sponsor = question.matter["motion"]["target" if question.briefs[0].crisis else "proposer"]
+        sponsor = question.numbers["motion"]["target" if question.briefs[0].crisis else "proposer"]
         if sponsor == question.seat:
             return [move for move in moves if not move.id.endswith("_for_no")]
         gain, captions = goal_effect(True, question.language), question.briefs[0].captions
@@ -109,7 +109,7 @@ def prompt_of(game: Game, question: Question, palette: str, headlines: str = "")
 
 def _offers_to_doubter(game: Game, question: Question, partners: frozenset[str]) -> tuple[Tile, ...]:
     """Return the two most useful offers to the member that is least likely to vote yes, if the seat's gauges price them."""
-    leanings = {state: yes for state, yes in question.matter["motion"]["yes"].items() if state in partners - {question.seat}}
+    leanings = {state: yes for state, yes in question.numbers["motion"]["yes"].items() if state in partners - {question.seat}}
     if not leanings or not gauges_of(game, question.seat):
         return ()
     offers = (one for one in bargains_with(question, min(leanings, key=leanings.__getitem__)) if one.id.startswith("offer:"))

@@ -79,7 +79,7 @@ def test_the_roll_call_of_a_second_appeal_recalls_the_first() -> None:
 def test_a_shorter_mandate_is_offered_with_the_troops_that_it_leaves(invasion: str) -> None:
     table = Table.start(invasion, "RUS", ADDED_CRISIS, 1)
     cut = re.search(r"a smaller force \(about ([\d,]+) troops instead of ([\d,]+)\)", table.question.briefs[0].text)
-    assert cut and cut[0] in table.question.wording.text
+    assert cut and cut[0] in table.question.matter.text
     (motion,) = Council(table.game, "RUS").pending()
     assert f"{rounded(Council(table.game, 'RUS').task(motion).troops):,.0f}" == cut[2]
     table.play("asked-deal:yes")
@@ -121,7 +121,7 @@ def test_a_vote_on_aid_warns_that_members_may_not_pay(invasion: str) -> None:
         table.game.pass_time(table.game.day + 1, answers=False)
     table.schedule.early = Turn("TJK", VOTE, motions[0])  # ministers would cast this ballot, unless the map calls it up
     table.refresh()
-    assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.wording.text
+    assert "not pay" in table.question.briefs[0].text and "not pay" in table.question.matter.text
 
 
 def test_an_appeal_shows_how_members_lean_and_why_aid_is_less_likely(invasion: str) -> None:
