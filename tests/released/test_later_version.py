@@ -10,6 +10,7 @@ from changed_copy import changed_copy, run_in_copy
 
 import sim.game.cards.catalog
 import sim.game.core.goals
+import sim.game.forecasting.crisis_outcomes
 import sim.rules.dynamics.opinion
 import sim.rules.living_history.meters
 import sim.rules.orders.card_actions
@@ -34,6 +35,7 @@ CHANGES = (
     (sim.rules.living_history.meters.__file__, r"MIDDLE_RISK = 0\.05", "MIDDLE_RISK = 0.02"),
     (sim.rules.orders.card_actions.__file__, r"(?m)^POINT = ", r"\g<0>1.1 * "),
     (sim.game.core.goals.__file__, r"return 100\.0 \* fsum", "return 10.0 + 80.0 * fsum"),
+    (sim.game.forecasting.crisis_outcomes.__file__, r"(?m)^LIVES = \d+", "LIVES = 2"),  # the copy runs uncompiled
     (sim.rules.vocab.goals.__file__, r"(?m)^ROUNDS = \d+", "ROUNDS = 1"),
     (GENERIC_FILE, r"(?m)^(good-standing|no-coffins):", r"\1-renamed:"),
     (GENERIC_FILE, r"(?m)^  theme: home$", r"\g<0>\n  weight: 3"),

@@ -68,8 +68,11 @@ class RunRecord:
 
     def opening_of(self, crisis: Milestone) -> np.record | None:
         """Return the row with which a milestone's crisis opened, or None if it has none."""
-        opened = self.rows[(self.rows["kind"] == kinds.E_CRISIS_OPENED) & (self.rows["day"] == crisis.day)]
-        return next((row for row in opened if crisis.row is not None and row["serial"] >= crisis.row.serial), None)
+        if (row := crisis.row) is None:
+            return None
+        opened = self.rows[(self.rows["kind"] == kinds.E_CRISIS_OPENED) & (self.rows["serial"] >= row.serial)]
+        is_its = opened["crisis"] == row.crisis if row.crisis else opened["event"] == row.subject
+        return next(iter(opened[is_its]), None)
 
     def weighing(self, event: str, day: int) -> WeighedRisk | None:
         """Return how a recorded event was weighed on a day, or None if it was not."""

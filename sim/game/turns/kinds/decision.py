@@ -59,7 +59,7 @@ class Decision(Kind):
             if (order := answer_by_position(game, decision)) is not None:
                 game.give(order)
             elif decision.kind == "deal" and not is_later and not cls(memory, turn_of(decision)).is_grave():
-                game.give(answer_order(decision, "no"))  # or ministers might give the player's word unseen
+                game.give(answer_order(decision, "no", "policy"))  # or ministers might give the player's word unseen
 
     @cached_property
     def decision(self) -> OpenDecision:
