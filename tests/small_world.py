@@ -31,6 +31,7 @@ FIRST_DAY, LAST_DAY = date(1992, 5, 15), date(2030, 12, 31)
 SIZES = {
     "goal_slots": 3, "named_places": 1, "routes": 1, "stocks": 1, "supplies": 1, "budgets": 1, "garrisons": 1,
     "voyage_forces": 1, "voyage_states": 1, "asks": 1, "clauses": 1, "clause_levels": 1, "office_risks": 1,
+    "acts": 1, "appeals": 4, "plate_steps": 1,
     "S": len(STATES), "O": len(ORGANISATIONS), "K": len(kinds.MATTERS), "X": 4, "C": 6, "P": 8, "D": 64, "M": 3, "U": 8,
     "B": 3, "Y": 40, "N": 64, "R": 512, "E": 2, "t": 2, "a": 1, "V": 1, "W": 1, "Z": 1, "c": 1, "J": 1, "w": 1,
     "F": len(STATES) ** 2, "f": 1, "o": 1,
@@ -38,6 +39,7 @@ SIZES = {
 SETTING_SIZES = {"Q": len(TREND_NAMES), "T": 2, "L": 1, "G": 1, "H": 1, "E": 2, "I": 4, "W": 1, "c": 1, "J": 1, "w": 1, "j": 1,
                  "h": 1, "A": 1, "g": 1, "f": 1, "y": 1, "x": 1, "reference_inputs": 1, "goal_definitions": 1, "goal_wants": 1,
                  "routes": 1, "stocks": 1, "supplies": 1, "budgets": 1, "garrisons": 1,
+                 "appeals": 4, "plate_steps": 1, "announced_crises": 1,
                  "asks": 1, "calendar_steps": 1, "clauses": 1, "clause_levels": 1, "office_risks": 1}  # fmt: skip
 
 

@@ -31,7 +31,7 @@ from sim.rules.orders.prices import open_crisis_index
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
-from sim.rules.world.calendars import is_announced
+from sim.rules.world.calendars import is_announced, last_day_of_crisis
 from sim.rules.world.crises.rounds import CALL_UP, has_rounds
 
 Kind = Literal[
@@ -227,7 +227,7 @@ class WarPlans:
         """The day on which the seat's calendar scores this fight, or `NEVER`."""
         battle, world = self.battle, self.game.space.world
         is_scored = call(is_announced, world, battle.setting, battle.serial) and world.calendar["state"][0] == battle.place
-        return int(battle.setting.calendar_plan["last_day"][0]) if is_scored else NEVER
+        return int(call(last_day_of_crisis, world, battle.setting)) if is_scored else NEVER
 
     @property
     def order_days(self) -> int:

@@ -71,7 +71,7 @@ def calendar_brief(calendar: Calendar) -> Brief:
     """Return the brief of a calendar's open decision."""
     decision, names, language = calendar.decision(), calendar.game.names, calendar.game.names.language
     assert decision is not None
-    kicker, title, text, speaker = translate("Your crisis is coming", language), calendar.say(calendar.entry.crisis.title), "", ""
+    kicker, title, text, speaker = translate("Your crisis is coming", language), calendar.say(calendar.announced.title), "", ""
     if (called := calendar.call()) is not None:
         speaker, title, text = called[0].entry.holder, calendar.say(called[0].entry.title), called[1]
         kicker = translate("{state} calls in your pledge", language, state=wording.states_words(names, names.state(speaker)))

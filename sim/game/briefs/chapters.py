@@ -56,7 +56,7 @@ def help_reading(seen: Appeals, after: Position | None = None) -> Reading:
     """Return the chance of troops if the announced crisis came today, as things stand or `after` an answer."""
     language, position = seen.game.names.language, after or seen.position()
     words = wording.odds_words(wording.HELP, position.help, language)
-    heading = seen.say(seen.entry.crisis.supposed) or translate("If your crisis came today", language)
+    heading = seen.say(seen.announced.supposed) or translate("If your crisis came today", language)
     stands = {state: _own_stand(seen, state, odds) for state, odds in position.odds.items()}
     heading = translate("After this answer", language) if after else heading
     chance, men = percent(round(position.help, 2)), _men(seen, round(position.allied_troops, -2))
@@ -208,7 +208,7 @@ def news_of(seen: Calendar, followed: Consequence) -> str:
     """Return the sentence on something that only a visit between appeals brings; "" for anything else."""
     names = seen.game.names
     values = {
-        "rival": seen.say(seen.entry.rival.name),
+        "rival": seen.say(seen.rival.name),
         "state": followed.state and wording.states_words(names, names.state(followed.state)),
     }
     return sentence_case(translate(NEWS[followed.kind], names.language, **values)) if followed.kind in NEWS else ""
@@ -306,15 +306,15 @@ def _sending(seen: Appeals, appeal: AllyAppeal, after: Position) -> Iterator[Eff
 def visit_brief(seen: Appeals) -> Brief:
     """Return the brief of the open visit."""
     language, coming, note, ways = seen.game.names.language, seen.coming(), "", []
-    kicker, title = translate("Your last visit", language), seen.say(seen.entry.crisis.title)
+    kicker, title = translate("Your last visit", language), seen.say(seen.announced.title)
     text = translate("You have time for one thing before it begins.", language)
     if coming is not None:
         kicker, text = translate("Time for one visit", language), seen.say(coming[0].preview)
         title = sentence_case(translate("{state} will ask next", language, state=_name(seen, coming[1])))
     if courted := seen.courted():
-        values = {"rival": seen.say(seen.entry.rival.name), "state": _name(seen, courted)}
+        values = {"rival": seen.say(seen.rival.name), "state": _name(seen, courted)}
         note = sentence_case(translate("{rival} is courting {state}. Go there, or lose goodwill.", language, **values))
-        rival = seen.entry.rival.state or ""
+        rival = seen.rival.state or ""
         ways.append(Way(sentence_case(values["rival"]), "hand-coins", "danger", rival, rival, courted))
     captions = {id: _visit(seen, preview) for id, preview in seen.previews().items()}
     readings = help_reading(seen), brigade_reading(seen)

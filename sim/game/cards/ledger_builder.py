@@ -130,7 +130,9 @@ class LedgerBuilder:
         return fall if fall is not None and fall.day > self.update().followed_on else None
 
     def _last_fall(self, space: StateBuffer) -> Fall | None:
-        """Return the state's last loss of office since the game began, or None."""
+        """Return the state's last loss of office since the game began, or None. In a campaign, that only loses an act."""
+        if self.game.setting.calendar_plan["tokens"].item(0) and space.world.calendar["state"].item(0) == self.state_index:
+            return None
         government = space.world.governments[self.state_index]
         day = int(government["lost_on"])
         return Fall(day, history.LOSSES[government["lost_by"]]) if day >= self.game.first_day else None

@@ -23,7 +23,7 @@ from sim.rules.vocab import calendars, kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.buffer import StateBuffer
-from sim.rules.world.calendars import is_announced
+from sim.rules.world.calendars import is_announced, last_day_of_crisis
 from sim.rules.world.crises.appeals import is_before_council
 from sim.rules.world.crises.patrons import patron_to_ask
 from sim.rules.world.layout import Setting, World
@@ -162,7 +162,7 @@ class Fight(NamedTuple):
         is_scored, today = call(is_announced, known, self.setting, self.serial), known.now["day"].item(0)
         is_open = bool(votes is not None or is_scored or call(is_before_council, known, self.serial))
         is_sampled = is_open or force_to_renew(known, self.setting, self.serial) >= 0
-        longest = self.setting.calendar_plan["last_day"].item(0) + 1 - today if is_scored else LOOKED_AHEAD
+        longest = call(last_day_of_crisis, known, self.setting) + 1 - today if is_scored else LOOKED_AHEAD
         fork = self.space if self.is_spare and not is_sampled else self.space.fork()
         world, draws = fork.world, min(DRAWS, lives) if is_sampled else 1
         found = Rollouts(np.zeros((lives, len(SEEN))), np.zeros(lives), np.zeros((lives, 3)), np.zeros((lives, 2)))

@@ -75,7 +75,8 @@ def open_ends(space: StateBuffer, setting: Setting, today: int) -> None:
     world = space.world
     written = (world.crises["stage"] == kinds.CRISIS_OPEN) & (world.crises["event"] >= 0)
     # A calendar's crisis is announced, and is rehearsed with its own decay before it begins.
-    announced = setting.calendar_plan["event"][0] if world.calendar["stage"][0] == calendars.IN_CRISIS else -1
+    announced = setting.crisis_definitions["event"][world.calendar["announced"][0]]
+    announced = announced if world.calendar["stage"][0] == calendars.IN_CRISIS else -1
     for place in np.flatnonzero(written & (world.crises["event"] != announced)):
         name = DECAYS.get(int(world.crises["kind"][place]), "decay_attack")
         world.crises["decay"][place] = setting.parameters[name][0]
@@ -111,8 +112,7 @@ def setting_today(setting: Setting, sizes: dict[str, int], today: int) -> Settin
 
 def reacts_to_announced_crisis(setting: Setting) -> np.ndarray:
     """Return for each event whether its hook names a calendar's crisis. Such events are known rules of that fight."""
-    script, has_calendar = setting.script, len(setting.calendar_steps) > 0
-    return (script["trigger"] == BY_HOOK) & (has_calendar and script["hook_event"] == setting.calendar_plan["event"][0])
+    return (setting.script["trigger"] == BY_HOOK) & np.isin(setting.script["hook_event"], setting.crisis_definitions["event"])
 
 
 def cut_series(series: np.ndarray, today: int) -> None:

@@ -158,7 +158,7 @@ class CalendarReview:
         """Read the result of `graded_seat(game)`."""
         self._game, self.seat, calendar = copy_of(game), seat, Calendar(game, seat)
         self.yours, self.has_appeals = result_of(game, seat), bool(calendar.entry.appeals)
-        votes = [one for one in game.rulings if one.event == calendar.entry.crisis.event and one.target == seat and one.votes]
+        votes = [one for one in game.rulings if one.event == calendar.announced.event and one.target == seat and one.votes]
         on_troops = [one for one in votes if one.claim is None and one.matter == kinds.MATTERS[kinds.USE_OF_FORCE]]
         self.ruling = next((one for one in reversed(votes) if one.claim is not None), None)
         self.force = next((one for one in on_troops if one.passed), on_troops[-1] if on_troops else None)
@@ -209,7 +209,7 @@ class CalendarReview:
 
 def helpers_of(game: Game, seat: str) -> set[str]:
     """Return the states that have sent troops in the announced crisis, even if those are still on their way."""
-    return (_senders(game, Calendar(game, seat).entry.crisis.event) | _arrivals(game, seat).keys()) - {seat}
+    return (_senders(game, Calendar(game, seat).announced.event) | _arrivals(game, seat).keys()) - {seat}
 
 
 def _choices(ruling: RulingView | None) -> dict[str, str]:

@@ -22,13 +22,17 @@ REFERENCES = {
         promises.debtor promises.creditor goals.rival goal_clock.me goal_clock.rival contingents.lifter voyages.origin
         garrisons.location garrisons.commander garrisons.payer questions.state questions.whom advance_answers.state
         advance_answers.whom calendar.state calendar.defender calendar.courted chapters.objector office_risks.state states.front
+        known_risks.target known_risks.foe
         votes.front votes.beneficiary votes.patron ruling_votes.front ruling_votes.beneficiary ruling_votes.patron
         question_votes.front question_votes.beneficiary question_votes.patron charters.force_station governments.victim""",
     "organisations": """now.focus charters.arbiter crises.organisation crises.first_asked proposals.organisation
         decisions.organisation deployments.organisation units.organisation rulings.organisation chronicle.organisation
         deals.organisation questions.organisation clauses.organisation feuds.alliance""",
     "variables": "clauses.variable",
-    "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event chronicle.event",
+    "events": "now.outcome_event crises.event theatres.event deployments.event rulings.event chronicle.event known_risks.event",
+    "plate_steps": "calendar.tabled",
+    "crisis_definitions": "calendar.announced acts.crisis",
+    "acts": "calendar.act",
     "summit_motions": "calendar.plot",
     "chapters": "calendar.chapter calendar.tour",
     "disputes": "crises.dispute",
@@ -77,7 +81,7 @@ class WorldValidator:
         )
 
     def _length(self, table: str) -> int:
-        return int(getattr(self._setting if table in ("grounds", "calendar_steps") else self._space.world, table).shape[-1])
+        return int(getattr(self._setting if table in self._setting._fields else self._space.world, table).shape[-1])
 
     def _bounds_of(self, table: str, field: Field) -> tuple[int, int]:
         name = f"{table.removeprefix(SPARE).removeprefix(COPY)}.{field.name}"
@@ -128,6 +132,9 @@ class WorldValidator:
             _require(calendar[field] < appeals, f"calendar.{field}", calendar[field])
         motions = int(self._setting.motion_definitions["is_used"].sum())
         options = {kind: len(OPTIONS[kind]) for kind in STEP_OF_DECISION} | {kinds.SUMMIT: 1 + motions}
+        if self._setting.calendar_plan["tokens"][0]:
+            options[kinds.SUMMIT] = len(calendars.SUMMITS)
+            self._check_summit(world)
         options[kinds.VISIT] = len(calendars.VISITS) if appeals else calendars.RECALL
         for decision in world.decisions[world.decisions["serial"] > 0]:
             kind, subject, legal, option = (int(decision[name]) for name in ("kind", "subject", "legal", "option"))
@@ -144,6 +151,16 @@ class WorldValidator:
                 _require(decision["whom"] in holders, "decisions.whom", decision["whom"])
             elif (kind, option) == (kinds.PHONE, calendars.DIAL):
                 _require(decision["whom"] >= 0, "decisions.whom", decision["whom"])
+
+    def _check_summit(self, world: World) -> None:
+        """Check that a campaign's summit offers payments once a step is chosen, and until then only steps that exist."""
+        calendar, payments = world.calendar[0], -1 << calendars.CALL_VOTE
+        _require(calendar["tabled"] >= 0 or calendar["motion"] == 0, "calendar.motion", calendar["motion"])
+        _require(min(calendar["act"], calendar["announced"]) >= 0, "calendar.act", calendar["act"])
+        lawful = payments if calendar["tabled"] >= 0 else (2 << len(world.plate_steps)) - 1
+        for decision in world.decisions[(world.decisions["serial"] > 0) & (world.decisions["kind"] == kinds.SUMMIT)]:
+            _require(int(decision["legal"]) & ~lawful == 0, "decisions.legal", decision["legal"])
+            _require(decision["option"] == -1, "decisions.option", decision["option"])
 
     def check_rows(self, name: str, rows: np.ndarray) -> None:
         """The same as `check_world`, for rows of one table."""

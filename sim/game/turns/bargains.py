@@ -9,6 +9,7 @@ from sim.game.turns.convoys import convoy_moves
 from sim.game.turns.finance_moves import finance_moves
 from sim.game.turns.questions import Description, Facts, Move
 from sim.game.view.bargains import Offer
+from sim.game.view.campaign import Campaign
 from sim.game.view.convoys import Convoys
 from sim.game.view.council import Action, Council
 from sim.game.view.fights import Fights
@@ -82,6 +83,8 @@ def action_moves(game: Game, actions: Iterable[Action]) -> Iterator[Move]:
 
 def initiatives(game: Game, seat: str) -> Iterator[Move]:
     """Yield what a seat can do at any time: table a motion, give aid, press, mediate, change its seat or bid for another's."""
+    if Campaign(game, seat).exists:
+        return
     council = Council(game, seat)
     yield from action_moves(game, (*council.proposals(), *council.diplomatic_actions()))
     yield from finance_moves(Finances(game, seat))

@@ -9,6 +9,7 @@ from sim.game.turns.table import Table
 from sim.game.view.appeals import calendar_of, is_position
 from sim.game.view.calendar import DECISIONS
 from sim.game.view.calendar_cards import CalendarCards
+from sim.game.view.campaign import Campaign
 from sim.game.view.wars import Wars
 
 INFLUENCE, MONEY = 0.8, 1.0
@@ -50,9 +51,11 @@ def judgement(table: Table, bargains: bool = True) -> Move:
     offer for the same side is made first. Other decisions, and fights, are left to ministers and commanders.
 
     In a calendar it follows the rule of thumb of computer states, makes no offers before the crisis, and then asks for the troops
-    that it has prepared for.
+    that it has prepared for. In a campaign it takes the best forecast.
     """
     question = open_question(table)
+    if Campaign(table.game, question.seat).exists:
+        return max(question.answers[1:], key=lambda move: move.facts["outlook"]["score"])
     calendar = calendar_of(table.game, question.seat)
     stage = calendar.stage if calendar.exists else ""
     if is_calendar_question(table):
@@ -60,7 +63,7 @@ def judgement(table: Table, bargains: bool = True) -> Move:
     if question.kind in (HAND, CARD) and (card := (cards := CalendarCards(table.game, question.seat)).waiting()):
         return question.move(cards.advice_on(card)) or question.answers[0]
     if stage == "crisis" and any(move.category == "appeal" for move in question.answers):
-        return next((move for move in question.answers if move.option == calendar.entry.crisis.measure), question.answers[0])
+        return next((move for move in question.answers if move.option == calendar.announced.measure), question.answers[0])
     if question.kind == VOTE:
         side = advised_side(table)
         offers = best_offers(table, side) if bargains and stage != "open" else []
@@ -76,6 +79,8 @@ def planner(table: Table) -> Move:
     It answers everything else as `judgement` does.
     """
     question = open_question(table)
+    if Campaign(table.game, question.seat).exists:
+        return judgement(table)
     wars, decision = Wars(table.game, question.seat), table.schedule.decision_of(question.turn)
     is_appeal = decision is not None and decision == wars.appeal()
     if is_appeal or (question.kind == PLAN and wars.is_announced(int(question.turn.subject))):

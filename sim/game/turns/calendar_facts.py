@@ -67,7 +67,7 @@ def appeal_facts(seen: Appeals, appeal: AllyAppeal) -> Facts:
 def calendar_facts(seen: Calendar) -> Facts:
     """Return the outcomes, the announced crisis, the steps that are left, and how the allies stand."""
     facts: dict[str, Any] = {
-        "stage": seen.stage, "outcomes": outcome_facts(seen.outcomes()), "crisis": {"title": seen.say(seen.entry.crisis.title)},
+        "stage": seen.stage, "outcomes": outcome_facts(seen.outcomes()), "crisis": {"title": seen.say(seen.announced.title)},
         "courted": seen.courted() or None,
     }  # fmt: skip
     if seen.stage != "open":

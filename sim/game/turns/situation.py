@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from sim.game.briefs.campaigns import situation_words
 from sim.game.core.goals import Goal
 from sim.game.session import Game
 from sim.game.turns.calendar_facts import calendar_facts
@@ -10,6 +11,7 @@ from sim.game.turns.finance_moves import describe_ledger
 from sim.game.turns.questions import Description, Facts
 from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.calendar import Calendar
+from sim.game.view.campaign import Campaign
 from sim.game.view.convoys import Convoys
 from sim.game.view.finances import Finances
 from sim.game.view.meters import METER_NAMES
@@ -37,6 +39,8 @@ def situation(game: Game, seat: str) -> Description:
 
     As in the window, the outcomes of a calendar or the gauges of a what-if take the place of the meters in the text.
     """
+    if (campaign := Campaign(game, seat)).exists:
+        return _campaign_situation(campaign)
     calendar, gauges = calendar_of(game, seat), gauges_of(game, seat)
     seen, names, language = Situation(game, seat), game.names, game.names.language
     debts = [{"deal": deal.number, "text": deal.text.rstrip("."), "until": deal.due.isoformat()} for deal in seen.debts()]
@@ -99,6 +103,23 @@ def goal_facts(game: Game, goal: Goal) -> Facts:
     }  # fmt: skip
 
 
+def _campaign_situation(seen: Campaign) -> Description:
+    """Describe the act, the tokens and the charter. A campaign shows no meters and has no other means."""
+    game, seat, later = seen.game, str(seen.seat), seen.next_crisis()
+    day = translate(
+        "{day}. You govern {state} ({id}).", game.names.language, day=game.today, state=state_name(game, seat), id=seat
+    )
+    campaign = {
+        "stage": seen.stage, "act": seen.act + 1, "crisis": seen.crisis.event, "next_crisis": later and later.event,
+        "tokens": seen.at_home(), "in_force": [seen.entry.plate_steps[index][1] for index in sorted(seen.in_force())],
+        "kept": [one.kept for one in seen.results()], "lost_allies": seen.lost_allies(),
+        "appeals": [{"whom": one.host, "day": one.day.isoformat(), "pledged": one.is_promised} for one in seen.coming_appeals()],
+    }  # fmt: skip
+    goals = [goal_facts(game, one) for one in game.goals(seat)]
+    facts = {"score": round(game.score(seat), 1), "goals": goals, "owed": [], "campaign": campaign}
+    return Description(f"{day} {situation_words(seen)}", facts)
+
+
 def describe_outcomes(seen: Calendar) -> str:
     """Describe the three outcomes as they stand."""
     values = {name: f"{value:.0f}" for name, value in seen.outcomes()._asdict().items()}
@@ -109,7 +130,7 @@ def _calendar_line(seen: Calendar) -> str:
     """Return the outcomes and, while it is still to come, the announced crisis."""
     if seen.stage != "open":
         return describe_outcomes(seen)
-    language, crisis = seen.game.names.language, seen.say(seen.entry.crisis.title)
+    language, crisis = seen.game.names.language, seen.say(seen.announced.title)
     if isinstance(seen, Appeals):
         left = len(seen.entry.appeals) - len(seen.appeals())
         coming = translate("Announced crisis: {crisis}. Appeals still to come: {n}.", language, crisis=crisis, n=left)
@@ -117,6 +138,6 @@ def _calendar_line(seen: Calendar) -> str:
         steps = [step.kind for step in seen.steps() if not step.is_past]
         coming = translate(
             "Announced crisis: {crisis}. The council must {ruling}. Visits left: {visits}. Summits left: {summits}.", language,
-            crisis=crisis, ruling=seen.say(seen.entry.crisis.ruling), visits=steps.count("visit"), summits=steps.count("summit"),
+            crisis=crisis, ruling=seen.say(seen.announced.ruling), visits=steps.count("visit"), summits=steps.count("summit"),
         )  # fmt: skip
     return f"{describe_outcomes(seen)} {coming}"

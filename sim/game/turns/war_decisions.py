@@ -14,6 +14,7 @@ from sim.game.session import Game
 from sim.game.storage.copies import copy_of
 from sim.game.turns.questions import Turn
 from sim.game.view.calendar import Calendar
+from sim.game.view.campaign import Campaign
 from sim.game.view.wars import Wars
 from sim.narration.script import is_off_map
 from sim.rules.orders.order import Order
@@ -49,6 +50,8 @@ class WarDecisions:
     def is_played(self, turn: Turn) -> bool:
         """Return whether a fight asks its seat anything. A short start or a what-if asks only about its main war."""
         game, serial = self.game, int(turn.subject)
+        if Campaign(game, turn.seat).exists:  # its crises test what the player has prepared
+            return False
         if own_commands(game, serial, turn.seat):
             return not is_left(game, serial, turn.seat)
         if self._days_in(self.left, turn) or is_off_map(game.scenario, game.names, game.space.world, serial):
@@ -64,7 +67,7 @@ class WarDecisions:
     def takes_orders(self, turn: Turn) -> bool:
         """Return whether a seat can be asked today: it leads a side of the fight, or troops of its own have arrived."""
         game, serial, state = self.game, int(turn.subject), self.game.names.state(turn.seat)
-        if game.is_past or game.is_over or serial not in fights_of(game.space, state):
+        if game.is_past or game.is_over or Campaign(game, turn.seat).exists or serial not in fights_of(game.space, state):
             return False
         if is_off_map(game.scenario, game.names, game.space.world, serial):
             return False

@@ -171,7 +171,7 @@ class Appeals(Calendar):
 
     def _holders(self) -> tuple[float, float]:
         """Return the paid and the unpaid `holders` of the seat's crisis."""
-        game, crisis = self.game, self.game.scenario.events[self.entry.crisis.event].crisis
+        game, crisis = self.game, self.game.scenario.events[self.announced.event].crisis
         holders = (crisis.holders or 0.0) if crisis else 0.0
         paid = float(call(loyal_share, game.space.world, game.setting, game.names.state(self.seat)))
         return holders * paid, holders * (1.0 - paid)

@@ -24,7 +24,7 @@ from sim.rules.orders.order import Order
 from sim.rules.vocab import calendars, kinds
 from sim.rules.vocab.events import EVENTS
 from sim.rules.world.buffer import StateBuffer
-from sim.scenario.models.calendars import AllyEntry, BillEntry, CalendarEntry, PlotEntry
+from sim.scenario.models.calendars import AllyEntry, AnnouncedCrisis, BillEntry, CalendarEntry, PlotEntry, RivalEntry
 from sim.utils.language.translation import translate
 
 DECISIONS = ("visit", "call", "summit", "phone")
@@ -46,9 +46,9 @@ class Calendar(Subject):
 
     @property
     def exists(self) -> bool:
-        """Whether the seat follows a calendar that has opened."""
+        """Whether the seat follows a calendar that has opened. One with plates is a `sim.game.view.campaign.Campaign`."""
         entry = self.game.scenario.calendar
-        return entry is not None and entry.state == self.seat and self.stage not in ("none", "waiting")
+        return entry is not None and not entry.plates and entry.state == self.seat and self.stage not in ("none", "waiting")
 
     @property
     def stage(self) -> str:
@@ -60,6 +60,18 @@ class Calendar(Subject):
         """The calendar as the scenario writes it."""
         assert self.game.scenario.calendar is not None
         return self.game.scenario.calendar
+
+    @property
+    def announced(self) -> AnnouncedCrisis:
+        """The crisis that ends it."""
+        assert self.entry.crisis is not None
+        return self.entry.crisis
+
+    @property
+    def rival(self) -> RivalEntry:
+        """The power that courts the members."""
+        assert self.entry.rival is not None
+        return self.entry.rival
 
     def say(self, text: Mapping[Any, str] | None) -> str:
         """Return a text of the calendar in the game's language, or "" for None."""
@@ -78,7 +90,7 @@ class Calendar(Subject):
             if kind in (calendars.VISIT, calendars.SUMMIT, calendars.PHONE, calendars.CRISIS):
                 day, is_open = date.fromordinal(ordinal), decision is not None and decision.subject == index
                 title = titles[day] if kind == calendars.SUMMIT else ""
-                title = self.say(self.entry.crisis.title) if kind == calendars.CRISIS else title
+                title = self.say(self.announced.title) if kind == calendars.CRISIS else title
                 steps.append(Step(day, calendars.STEPS[kind], title, index < begun and not is_open))
         return steps
 
@@ -92,7 +104,7 @@ class Calendar(Subject):
             elif kind == calendars.VISIT:
                 chapters.append(Chapter(translate("Visit", language), "visit", day))
             else:
-                chapters.append(Chapter(self.say(self.entry.crisis.label) or translate("Your crisis", language), "crisis", day))
+                chapters.append(Chapter(self.say(self.announced.label) or translate("Your crisis", language), "crisis", day))
         return chapters
 
     @cached_until_change
@@ -227,7 +239,7 @@ class Calendar(Subject):
 
     def crisis(self) -> int:
         """Return the serial of the announced crisis, or 0 before it has begun."""
-        return int(self.game.space.world.events["crisis"][self.game.setting.calendar_plan["event"].item(0)])
+        return int(self.game.space.world.events["crisis"][self.game.setting.crisis_definitions["event"].item(0)])
 
     def advice(self) -> str:
         """Return the move id that the rule of thumb chooses, or "" without a decision."""

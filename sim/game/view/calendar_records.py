@@ -93,10 +93,10 @@ class Step(NamedTuple):
 
 
 class Chapter(NamedTuple):
-    """An ally's appeal, a visit or the seat's own crisis, on the course of a calendar of appeals."""
+    """An ally's appeal, a visit, a summit or the seat's own crisis, on the course of a calendar of appeals or of an act."""
 
     label: str
-    kind: Literal["appeal", "visit", "crisis"]
+    kind: Literal["appeal", "visit", "summit", "crisis"]
     day: date
 
 

@@ -174,12 +174,12 @@ class Wars(Subject):
         troops = Message("Troops have a vote of their own. If it passes, allies that abstained send none.")
         if not self.voting_rule().spares_abstainers:
             troops = Message("Troops have a vote of their own, and each ally then decides what to send.")
-        if self._is_barred(crisis, calendar.entry.crisis.measure):
-            needed = Message("The council must {}.", calendar.say(calendar.entry.crisis.ruling))
+        if self._is_barred(crisis, calendar.announced.measure):
+            needed = Message("The council must {}.", calendar.say(calendar.announced.ruling))
             troops = join_messages(" ", (needed, troops, Message("If it refuses, it sends none.")))
         weaker = next((one for one in WEAKER if one in decision.options and not self._is_barred(crisis, one)), "")
         labels = {
-            calendar.entry.crisis.measure: (Message("Ask for troops"), troops),
+            calendar.announced.measure: (Message("Ask for troops"), troops),
             **({weaker: WEAKER[weaker]} if weaker else {}),
             "none": (Message("Ask for nothing"), Message("You risk no refusal, but get no help.")),
         }

@@ -28,10 +28,12 @@ from sim.rules.calendars.pledges import (
     relation_of,
 )
 from sim.rules.calendars.plots import cool_targets
+from sim.rules.calendars.summits import advise_reform
 from sim.rules.calendars.visits import cool_courted, enter_visit_favours, next_appellant, next_chapter
 from sim.rules.compiler import rule
 from sim.rules.vocab import calendars, kinds
 from sim.rules.vocab.arithmetic import log, ratio, square_root
+from sim.rules.world.calendars import has_plates
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 FLOOR = 0.005
@@ -266,9 +268,18 @@ def advise_visit_between_appeals(world: WorldRows, setting: SettingRows, legal: 
 
 
 @rule
+def advise_loan(world: WorldRows, setting: SettingRows) -> int:
+    """Return the ballot on an ally's appeal in a campaign: yes if that was promised, and otherwise an abstention."""
+    return kinds.YES if world.chapters[world.calendar[0].chapter].is_pledged == 1 else kinds.ABSTAIN
+
+
+@rule
 def advise(world: WorldRows, setting: SettingRows, question: int, resolve: float) -> tuple[int, int]:
     """Return the option for one of the calendar's decisions, and the member that it names or -1."""
     decision = world.decisions[question]
+    if has_plates(setting):
+        is_vote = decision.kind == kinds.VOTE
+        return advise_loan(world, setting) if is_vote else advise_reform(world, setting, decision.legal), -1
     if decision.kind == kinds.VOTE:
         return advise_position(world, setting, chance_of_appeal(world, setting, question, kinds.YES), resolve), -1
     save_stances(world)

@@ -1,12 +1,14 @@
 """A chapter: an ally appeals for troops, and the calendar's state takes one position on it.
 
 The council, the contingents, the fight and the appellant's memory (`sim.rules.world.crises.memory`) are the model's own. A
-chapter adds an objector, a view at home, the brigade's tour and the appellant's fate.
+chapter adds an objector, a view at home, the brigade's tour and the appellant's fate. A campaign lends a token instead.
 """
 
+from sim.rules.calendars.acts import note_known_risks, send_forces_home
 from sim.rules.calendars.brigade import begin_tour, end_tour, favour_of_brigade, wear_brigade
 from sim.rules.calendars.outlook import is_ally
 from sim.rules.calendars.pledges import DRAW_TERMS, shift_outcomes
+from sim.rules.calendars.tokens import lend_token, tokens_at_home
 from sim.rules.charter.charter_12_decisions import note_bars
 from sim.rules.compiler import rule
 from sim.rules.fights.losses import KILLED
@@ -14,7 +16,7 @@ from sim.rules.judgement.headcount import chance_of_adoption, record_declared_vo
 from sim.rules.judgement.vote import leaning_of, weigh
 from sim.rules.script.interpreter import open_crisis_of
 from sim.rules.vocab import deeds, kinds
-from sim.rules.world.calendars import is_chapter
+from sim.rules.world.calendars import has_plates, is_chapter
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.deals import add_favour, name_deed
 from sim.rules.world.pools import deployment_slot, end_crisis, proposal_slot
@@ -133,6 +135,13 @@ def send_brigade(world: WorldRows, setting: SettingRows) -> None:
 
 
 @rule
+def lends_token(world: WorldRows, setting: SettingRows, choice: int) -> bool:
+    """Return True if a campaign's state joins a force that is voted: after a yes, or because the charter binds all."""
+    is_bound = world.procedures[world.now[0].focus, kinds.USE_OF_FORCE].limited_format == 0
+    return (choice == kinds.YES or is_bound) and tokens_at_home(world, setting) > 0
+
+
+@rule
 def answer_request(world: WorldRows, setting: SettingRows, question: int) -> None:
     """Answer the request for a contingent by the position: all the fit men after a yes, and otherwise none if the law allows."""
     decision, calendar = world.decisions[question], world.calendar[0]
@@ -140,6 +149,14 @@ def answer_request(world: WorldRows, setting: SettingRows, question: int) -> Non
     if force < 0 or not is_chapter(world, setting, world.deployments[force].crisis):
         return
     may_refuse = decision.legal & 1 == 1
+    if has_plates(setting):
+        is_lent = chapter.sent == 0.0 and lends_token(world, setting, chapter.choice)
+        decision.option, decision.chosen_by = 1 if is_lent or not may_refuse else 0, kinds.BY_POLICY
+        decision.probability = float(decision.option)
+        if is_lent:
+            chapter.sent = decision.value
+            lend_token(world, setting)
+        return
     decision.option = 0 if may_refuse and (chapter.choice != kinds.YES or chapter.sent > 0.0) else 1
     decision.chosen_by, decision.probability = kinds.BY_POLICY, float(decision.option)
     if decision.option == 1 and chapter.sent == 0.0:
@@ -242,16 +259,22 @@ def review_chapter(world: WorldRows, setting: SettingRows) -> None:
     if crisis >= 0 or is_fought_over(world, definition.event) or is_asked_for_brigade(world):
         return
     chapter.ground_lost = world.setbacks[definition.host].ground_lost
-    keep_troops_at_home(world, setting, definition.host, chapter.ground_lost)
+    if has_plates(setting):
+        send_forces_home(world, world.events[definition.event].crisis)
+        note_known_risks(world, setting)
+    else:
+        keep_troops_at_home(world, setting, definition.host, chapter.ground_lost)
     close_chapter(world, setting, (world.setbacks[calendar.state].soldiers_lost - chapter.dead_before) / KILLED)
 
 
 @rule
 def suppose_position(world: WorldRows, setting: SettingRows, choice: int, is_granted: bool) -> None:
     """Play the open chapter to its end without the council and the fight: nobody falls, and the appellant holds its ground."""
-    is_sent = choice == kinds.YES and is_granted
+    is_sent = is_granted and (lends_token(world, setting, choice) if has_plates(setting) else choice == kinds.YES)
     take_position(world, setting, choice)
     foresee_thanks(world, setting, choice, is_sent)
-    if is_sent:
+    if is_sent and has_plates(setting):
+        lend_token(world, setting)
+    elif is_sent:
         send_brigade(world, setting)
     close_chapter(world, setting, 0.0)

@@ -1,5 +1,6 @@
 """Open and settle a calendar's decisions. One is open at a time, and its subject is the index of its step."""
 
+from sim.rules.calendars.acts import open_summit
 from sim.rules.calendars.advice import advise
 from sim.rules.calendars.agenda import motions_available
 from sim.rules.calendars.brigade import has_appeals
@@ -10,9 +11,11 @@ from sim.rules.calendars.outlook import attends
 from sim.rules.calendars.pledges import DRAW_CALL, answer_call, go_abroad, make_pledge, offered_by
 from sim.rules.calendars.plots import effort, end_summit
 from sim.rules.calendars.rival import choose_courted, rival_moves
+from sim.rules.calendars.summits import call_vote, hear_demands, payments_available, steps_available
 from sim.rules.calendars.visits import end_visit, make_visit, open_visit
 from sim.rules.compiler import rule
 from sim.rules.vocab import calendars, kinds
+from sim.rules.world.calendars import has_plates
 from sim.rules.world.chronicle import schedule_wakeup
 from sim.rules.world.pools import close_decision, open_decision
 from sim.rules.world.queries import is_member
@@ -62,10 +65,40 @@ def is_called(world: WorldRows, setting: SettingRows, index: int) -> bool:
 
 
 @rule
+def ask_at_summit(world: WorldRows, index: int, deadline: int, legal: int) -> None:
+    """Open a decision of a campaign's summit."""
+    calendar, focus = world.calendar[0], world.now[0].focus
+    row = open_decision(
+        world, calendar.state, kind=kinds.SUMMIT, subject=index, organisation=focus, deadline=deadline, legal=legal
+    )
+    calendar.pending = world.decisions[row].serial if row >= 0 else 0
+
+
+@rule
+def answer_summit(world: WorldRows, setting: SettingRows, index: int, option: int) -> None:
+    """Apply an answer at a campaign's summit. A step that has opponents leads to a second decision, on paying them."""
+    if option >= calendars.CALL_VOTE:
+        call_vote(world, setting, option)
+    elif option != calendars.NOTHING:
+        world.calendar[0].tabled = option - 1
+        hear_demands(world, setting, option - 1)
+        legal = payments_available(world, setting, option - 1)
+        if legal == 1 << calendars.CALL_VOTE:
+            call_vote(world, setting, calendars.CALL_VOTE)
+        else:
+            ask_at_summit(world, index, world.now[0].day, legal)
+
+
+@rule
 def ask_state(world: WorldRows, setting: SettingRows, index: int, deadline: int) -> None:
     """Open the decision of a step, if there is anything to decide. If not, the rival still makes its move."""
     step, state, focus = setting.calendar_steps[index], world.calendar[0].state, world.now[0].focus
     kind, legal, whom = kinds.VISIT, 0, -1
+    if has_plates(setting):
+        open_summit(world, setting)
+        if is_member(world, focus, state) and steps_available(world, setting) > 1:
+            ask_at_summit(world, index, deadline, steps_available(world, setting))
+        return
     if step.kind == calendars.VISIT and has_appeals(setting):
         legal = open_visit(world, setting)
     elif step.kind == calendars.VISIT:
@@ -108,7 +141,8 @@ def answer_for_government(world: WorldRows, setting: SettingRows, question: int)
     if world.states[decision.state].played == 0 or decision.kind == kinds.CALL:
         follow_advice(world, setting, question, setting.parameters[0].calendar_resolve)
     else:
-        decision.option, decision.chosen_by = 0, kinds.BY_JUDGEMENT
+        is_tabled = world.calendar[0].tabled >= 0
+        decision.option, decision.chosen_by = calendars.CALL_VOTE if is_tabled else 0, kinds.BY_JUDGEMENT
 
 
 @rule
@@ -157,6 +191,9 @@ def settle(world: WorldRows, setting: SettingRows, question: int) -> None:
     close_decision(world, question)
     world.calendar[0].pending, world.calendar[0].due = 0, world.now[0].day
     schedule_wakeup(world, world.now[0].day)
+    if has_plates(setting):
+        answer_summit(world, setting, index, option)
+        return
     if kind == kinds.CALL:
         answer_call(world, setting, setting.calendar_steps[index].subject, option == calendars.KEEP)
         return

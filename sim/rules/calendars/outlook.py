@@ -8,6 +8,7 @@ from sim.rules.living_history.deterrence import chance_of_request, chance_of_vot
 from sim.rules.script.opcodes import DELIMITED, ON_TERRITORY, SELF_INFLICTED
 from sim.rules.vocab import calendars, law
 from sim.rules.vocab.arithmetic import clamp, ratio
+from sim.rules.world.calendars import announced_event
 from sim.rules.world.military.assigned_troops import assigned
 from sim.rules.world.pools import IMAGINED
 from sim.rules.world.queries import is_boycotting, is_member
@@ -62,20 +63,26 @@ def restore_stances(world: WorldRows) -> None:
 
 
 @rule
-def imagine_announced(world: WorldRows, setting: SettingRows) -> int:
-    """Put the announced crisis before the council in a free row. Return its index, or -1. `forget_attack` must follow."""
-    plan = setting.calendar_plan[0]
-    step, more = setting.instructions[plan.crisis_line], setting.instructions[plan.crisis_line + 1]
+def imagine_scripted(world: WorldRows, setting: SettingRows, event: int) -> int:
+    """Put an event's crisis before the council in a free row. Return its index, or -1. `forget_attack` must follow."""
+    plan, line = setting.calendar_plan[0], setting.script[event].effects  # an event's `crisis` is its first effect
+    step, more = setting.instructions[line], setting.instructions[line + 1]
     delimited, covered = 1 if more.b & DELIMITED else 0, 1 if more.b & ON_TERRITORY else 0
     crisis = imagine_attack(world, step.c, step.b, step.x, clarity=more.y, delimited=delimited, covered=covered)
     if crisis >= 0:
         record = world.crises[crisis]
         record.kind, record.external, record.self_inflicted = step.a, more.x, 1 if more.b & SELF_INFLICTED else 0
         record.organisation, record.ruling, record.owed, record.sought = world.now[0].focus, law.UNRULED, 0, plan.measure
-        record.ground = setting.instructions[plan.crisis_line + 2].a
+        record.ground = setting.instructions[line + 2].a
         # Nobody assaults on a fight's first day, so the council meets after one quiet turn (`read_intensity`).
         record.intensity = step.x * (1.0 - 0.5 * setting.parameters[0].intensity_of_quiet)
     return crisis
+
+
+@rule
+def imagine_announced(world: WorldRows, setting: SettingRows) -> int:
+    """Call `imagine_scripted` for the announced crisis."""
+    return imagine_scripted(world, setting, announced_event(world, setting))
 
 
 @rule

@@ -10,7 +10,7 @@ from sim.rules.world.chronicle import log_event
 from sim.rules.world.rng import L_CALENDAR, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
 
-DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL, DRAW_AGENDA, DRAW_TERMS = range(8)
+DRAW_DECK, DRAW_CALL, DRAW_START, DRAW_VOTE, DRAW_NIGHT, DRAW_RIVAL, DRAW_AGENDA, DRAW_TERMS, DRAW_CRISIS = range(9)
 """The occasions of a calendar's random numbers."""
 MOST_AWAY = 0.9
 """The largest share of the defenders that can serve elsewhere."""

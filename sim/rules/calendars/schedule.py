@@ -1,5 +1,6 @@
 """The course of a calendar: it opens, takes its steps on their days, and closes when the announced crisis has ended."""
 
+from sim.rules.calendars.acts import close_act, open_campaign
 from sim.rules.calendars.agenda import deal_agenda
 from sim.rules.calendars.brigade import has_appeals
 from sim.rules.calendars.chapters import begin_chapter, is_fought_over, review_chapter
@@ -7,6 +8,8 @@ from sim.rules.calendars.decisions import answer_for_government, answer_in_chapt
 from sim.rules.calendars.night import begin_night
 from sim.rules.calendars.outlook import chance_of_rescue, is_ally, shift_stance
 from sim.rules.calendars.pledges import DRAW_START, deal_asks, shift_outcomes, withdraw_asks
+from sim.rules.calendars.summits import review_summit
+from sim.rules.calendars.tokens import count_defenders
 from sim.rules.compiler import entry, rarely_called, rule
 from sim.rules.fights.setbacks import lose_security
 from sim.rules.script.effects import apply_effects
@@ -14,8 +17,10 @@ from sim.rules.script.goals import judge_goal
 from sim.rules.script.interpreter import open_crisis_of, truth
 from sim.rules.vocab import calendars, goals, kinds, law
 from sim.rules.vocab.calendar import NEVER
+from sim.rules.world.calendars import announced_event, has_plates, last_day_of_crisis
 from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.gauges import cost_of_defeat
+from sim.rules.world.pools import end_crisis
 from sim.rules.world.rng import L_CALENDAR, normal, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -46,6 +51,9 @@ def open_calendar(world: WorldRows, setting: SettingRows) -> None:
     calendar.stage = calendars.OPEN
     outcomes = world.outcomes[calendar.state]
     outcomes.security, outcomes.office, outcomes.independence = calendars.FULL, plan.office, plan.independence
+    if has_plates(setting):  # its members have only the motives that they have in any run
+        open_campaign(world, setting)
+        return
     for member in range(world.states.shape[0]):
         if is_ally(world, member):
             spread = setting.parameters[0].calendar_spread * normal(first_draw(world, member, DRAW_STANCE))
@@ -58,12 +66,23 @@ def open_calendar(world: WorldRows, setting: SettingRows) -> None:
 
 
 @rule
+def face_crisis(world: WorldRows, setting: SettingRows) -> None:
+    """Enter the stage of the crisis. A campaign's state meets each with all its security, and the tokens that are at home."""
+    calendar = world.calendar[0]
+    calendar.stage, calendar.chapter = calendars.IN_CRISIS, -1
+    calendar.next_step = calendar.next_step + 1 if has_plates(setting) else setting.calendar_steps.shape[0]
+    if has_plates(setting):
+        world.outcomes[calendar.state].security = calendars.FULL
+        count_defenders(world, setting)
+
+
+@rule
 def begin_crisis(world: WorldRows, setting: SettingRows) -> None:
     """Note the odds on the morning of the crisis. Its event opens it, except where the script's crises are switched off."""
-    calendar, event = world.calendar[0], setting.calendar_plan[0].event
+    calendar, event = world.calendar[0], announced_event(world, setting)
     withdraw_asks(world)
-    calendar.stage, calendar.chance = calendars.IN_CRISIS, chance_of_rescue(world, setting)
-    calendar.next_step, calendar.chapter = setting.calendar_steps.shape[0], -1
+    calendar.chance = chance_of_rescue(world, setting)
+    face_crisis(world, setting)
     if world.now[0].crises_mode == kinds.DRAWN:
         apply_effects(world, setting, setting.script[event].effects, event)
 
@@ -110,10 +129,14 @@ def take_due_steps(world: WorldRows, setting: SettingRows, earliest: int) -> Non
     if calendar.stage != calendars.OPEN:
         return
     while calendar.pending == 0 and day_of_next_step(world, setting) <= today:
-        if setting.calendar_steps[calendar.next_step].kind == calendars.CRISIS:
+        step = setting.calendar_steps[calendar.next_step]
+        if step.kind != calendars.CRISIS:
+            take_step(world, setting, earliest)
+        elif step.subject != calendar.announced:
+            calendar.next_step += 1
+        else:
             begin_crisis(world, setting)
             return
-        take_step(world, setting, earliest)
     question = pending_decision(world)
     calendar.due = world.decisions[question].deadline if question >= 0 else day_of_next_step(world, setting)
     if calendar.chapter >= 0:
@@ -135,21 +158,25 @@ def continue_same_day(world: WorldRows, setting: SettingRows) -> None:
 @rule
 def appeal_as_planned(world: WorldRows, setting: SettingRows) -> None:
     """Ask for the troops that the state has prepared for, unless a player has decided on the appeal."""
-    plan, now, crisis = setting.calendar_plan[0], world.now[0], open_crisis_of(world, setting.calendar_plan[0].event, 0)
+    plan, now, crisis = setting.calendar_plan[0], world.now[0], open_crisis_of(world, announced_event(world, setting), 0)
     if crisis >= 0 and world.crises[crisis].second_appeal == kinds.SECOND_APPEAL_OFFERED:  # that is a risk, and so is weighed
         return
     for question in range(now.decisions_used):
         decision = world.decisions[question]
-        is_appeal = decision.serial > 0 and decision.kind == kinds.APPEAL and decision.subject == world.events[plan.event].crisis
+        is_appeal = (
+            decision.serial > 0
+            and decision.kind == kinds.APPEAL
+            and decision.subject == world.events[announced_event(world, setting)].crisis
+        )
         is_left = decision.option < 0 and decision.deadline <= now.day and decision.organisation == now.focus
-        if is_appeal and is_left and (decision.legal >> plan.measure) & 1 == 1:
+        if is_appeal and is_left and ((decision.legal >> plan.measure) & 1 == 1 or has_plates(setting)):
             decision.option, decision.chosen_by, decision.probability = plan.measure, kinds.BY_JUDGEMENT, 1.0
 
 
 @rule
 def charge_refused_ruling(world: WorldRows, setting: SettingRows) -> None:
     """Charge office, once, when the council has rejected the ruling on the announced crisis. A weaker request risks nothing."""
-    calendar, crisis = world.calendar[0], open_crisis_of(world, setting.calendar_plan[0].event, 0)
+    calendar, crisis = world.calendar[0], open_crisis_of(world, announced_event(world, setting), 0)
     if crisis >= 0 and world.crises[crisis].ruling == law.REJECTED and calendar.is_rebuffed == 0:
         calendar.is_rebuffed = 1
         shift_outcomes(world, -setting.parameters[0].calendar_rebuff, 0.0)
@@ -191,8 +218,8 @@ def is_deposed(world: WorldRows) -> bool:
 
 @rule
 def close_calendar(world: WorldRows, setting: SettingRows) -> None:
-    """Count a fight that still goes on as it stands, charge the defeat to office, and judge the state's goals."""
-    calendar, crisis = world.calendar[0], open_crisis_of(world, setting.calendar_plan[0].event, 0)
+    """Count a fight that still goes on as it stands, charge the defeat to office, and end the calendar."""
+    calendar, crisis = world.calendar[0], open_crisis_of(world, announced_event(world, setting), 0)
     if crisis >= 0 and world.crises[crisis].theatre >= 0:
         lose_security(world, setting, world.crises[crisis].theatre)
     cost = calendars.FULL if is_deposed(world) else cost_of_defeat(setting, world.outcomes[calendar.state].security)
@@ -200,8 +227,15 @@ def close_calendar(world: WorldRows, setting: SettingRows) -> None:
     outcomes = world.outcomes[calendar.state]  # whole points, so that an outcome that is shown as 50 has reached 50
     outcomes.security, outcomes.office = float(int(outcomes.security + 0.5)), float(int(outcomes.office + 0.5))
     outcomes.independence = float(int(outcomes.independence + 0.5))
-    calendar.stage, calendar.due = calendars.CLOSED, NEVER
     log_event(world, kinds.E_CALENDAR_CLOSED, who=calendar.state, value=world.outcomes[calendar.state].security)
+    end_calendar(world, setting)
+
+
+@rule
+def end_calendar(world: WorldRows, setting: SettingRows) -> None:
+    """Close the calendar for good, and judge the state's goals."""
+    calendar = world.calendar[0]
+    calendar.stage, calendar.due, world.known_risks[0].legal_case = calendars.CLOSED, NEVER, 0
     for goal_slot in range(world.goals.shape[1]):
         if world.goals[calendar.state, goal_slot].result == goals.OPEN:
             world.goals[calendar.state, goal_slot].due = world.now[0].day
@@ -211,9 +245,13 @@ def close_calendar(world: WorldRows, setting: SettingRows) -> None:
 @rarely_called
 @rule
 def review_calendar(world: WorldRows, setting: SettingRows) -> None:
-    """At the end of a day, follow the open chapter or the announced crisis."""
-    if world.calendar[0].chapter >= 0:
+    """At the end of a day, follow the summit's motion, the open chapter or the announced crisis."""
+    if world.calendar[0].motion > 0:
+        review_summit(world, setting)
+    elif world.calendar[0].chapter >= 0:
         review_chapter(world, setting)
+    elif has_plates(setting):
+        review_act(world, setting)
     else:
         close_if_decided(world, setting)
 
@@ -221,7 +259,22 @@ def review_calendar(world: WorldRows, setting: SettingRows) -> None:
 @rule
 def close_if_decided(world: WorldRows, setting: SettingRows) -> None:
     """Close the calendar if its crisis has ended, the government has fallen, or its last day has come."""
-    plan = setting.calendar_plan[0]
-    goes_on = open_crisis_of(world, plan.event, 0) >= 0 or is_fought_over(world, plan.event)
-    if not goes_on or is_deposed(world) or world.now[0].day >= plan.last_day:
+    event = announced_event(world, setting)
+    goes_on = open_crisis_of(world, event, 0) >= 0 or is_fought_over(world, event)
+    if not goes_on or is_deposed(world) or world.now[0].day >= last_day_of_crisis(world, setting):
         close_calendar(world, setting)
+
+
+@rule
+def review_act(world: WorldRows, setting: SettingRows) -> None:
+    """End a campaign's crisis on its last day, and its act once the fight is counted. A fallen government keeps nothing."""
+    calendar, event = world.calendar[0], announced_event(world, setting)
+    crisis = open_crisis_of(world, event, 0)
+    if is_deposed(world):
+        world.outcomes[calendar.state].security = 0.0
+    if crisis >= 0 and (is_deposed(world) or world.now[0].day >= last_day_of_crisis(world, setting)):
+        end_crisis(world, crisis)
+    if crisis < 0 and not is_fought_over(world, event):
+        calendar.stage = calendars.OPEN
+        if not close_act(world, setting):
+            end_calendar(world, setting)

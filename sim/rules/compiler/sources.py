@@ -24,7 +24,7 @@ RULE_FILES = (
     "engine/harvest.py", "engine/crisis_rows.py", "engine/look_ahead.py", "orders/edits.py",
     "engine/quotes.py", "orders/deal_orders.py",
     "orders/finance_orders.py", "orders/prices.py", "orders/initiatives.py", "engine/risks.py", "engine/council_days.py",
-    "engine/calendar_forecasts.py", "orders/calendar_orders.py", "orders/visits.py",
+    "engine/calendar_forecasts.py", "engine/campaign_forecasts.py", "orders/calendar_orders.py", "orders/visits.py",
     "orders/lift_orders.py", "orders/clause_orders.py",
 )  # fmt: skip
 """Files in higher layers that also contain compiled functions."""

@@ -217,8 +217,8 @@ def rehearse_crisis(
 
     `origin` must be a fork without the script's crises. The fight lasts at most as long as the calendar allows it.
     """
-    plan = setting.calendar_plan[0]
-    longest = plan.last_day - setting.calendar_steps[setting.calendar_steps.shape[0] - 1].day
+    plan = setting.crisis_definitions[0]
+    longest = plan.last_day - plan.day
     for run in range(results.shape[0]):
         start_future(world, here, origin, seed + run)
         now, calendar, question = world.now[0], world.calendar[0], pending_decision(world)

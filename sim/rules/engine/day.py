@@ -155,7 +155,7 @@ def simulate_day(world, setting):
         aftermath.settle(world, setting)
     if is_busy:
         reaction.follow_appeals(world, setting)
-        if world.calendar[0].stage == calendars.IN_CRISIS or world.calendar[0].chapter >= 0:
+        if world.calendar[0].stage == calendars.IN_CRISIS or world.calendar[0].chapter >= 0 or world.calendar[0].motion > 0:
             review_calendar(world, setting)
     has_resources = setting.resource_counts[0].is_used == 1
     if has_resources and is_week:

@@ -5,7 +5,8 @@ which covers attacks, decides by consensus and keeps no units, since the tie's o
 
 A member is protected as far as the council would send troops against its own risks. It is obliged as far as the council would
 send them against its will. A majority rule therefore costs little among members with like interests, as in Maggi and Morelli
-(Self-Enforcing Voting in International Organizations, 2006).
+(Self-Enforcing Voting in International Organizations, 2006). A crisis that a campaign has announced is one more risk, which
+every member weighs.
 """
 
 from sim.rules.compiler import rarely_called, rule
@@ -152,6 +153,45 @@ def units_for(world: WorldRows, setting: SettingRows, organisation: int, state: 
 
 
 @rule
+def help_gained(
+    world: WorldRows, setting: SettingRows, organisation: int, case: int, covered: float, plain: float, target: int, foe: int
+) -> float:
+    """Return how much more help a target can expect than from a plain treaty, which covers its case by `plain`."""
+    granted, by_consensus = chances_of_troops(world, setting, organisation, case, target=target, foe=foe, opponent=-1)
+    return covered * granted * (1.0 + units_for(world, setting, organisation, target)[0]) - plain * by_consensus
+
+
+@rule
+def holds_veto(world: WorldRows, organisation: int, state: int, case: int) -> bool:
+    """Return True if a member can block troops in a case."""
+    can_block = terms.can_block(world, organisation, kinds.USE_OF_FORCE, state)
+    return can_block and sits_in(world, organisation, organ_for(world, organisation, case), state)
+
+
+@rule
+def duty_added(setting: SettingRows, covered: float, plain: float, outvoted: float) -> float:
+    """Return how much more than under a plain treaty an unwilling member must refuse an ally, or be outvoted."""
+    refusal = setting.parameters[0].treaty_refusal
+    return covered * (outvoted + refusal * (1.0 - outvoted)) - plain * refusal
+
+
+@rule
+def judge_known_risk(world: WorldRows, setting: SettingRows, organisation: int, state: int, row: int) -> tuple[float, float]:
+    """Return the (protection, obligation) that a crisis in `known_risks` gives a state. Help to its victim harms an attacker."""
+    known, risk = world.known_risks[row], setting.parameters[0].treaty_known_risk
+    case, target, foe = known.legal_case, known.target, known.foe
+    covered, plain = cover_of(world, setting, organisation, case), 1.0 if case == law.ATTACK or case == law.MEDDLING else 0.0
+    gained = help_gained(world, setting, organisation, case, covered=covered, plain=plain, target=target, foe=foe)
+    if target == state:
+        return risk * gained, 0.0
+    willing, outvoted = 0.0 if foe == state else logistic(common_interest(world, setting, state, target, foe)), 0.0
+    if foe == state or not holds_veto(world, organisation, state, case):
+        outvoted = chances_of_troops(world, setting, organisation, case, target=target, foe=foe, opponent=state)[0]
+    protection = -gained if foe == state else willing * gained
+    return risk * protection, risk * (1.0 - willing) * duty_added(setting, covered, plain, outvoted)
+
+
+@rule
 def judge_case(
     world: WorldRows, setting: SettingRows, organisation: int, state: int, case: int, covered: float, quick: float
 ) -> tuple[float, float]:
@@ -160,12 +200,11 @@ def judge_case(
     It counts its own risk in full, with `quick` from `units_for`, and the mean of its allies' risks. The leading power gains
     only by help to others that it would back.
     """
-    p, plain = setting.parameters[0], 1.0 if case == law.ATTACK else 0.0
+    plain = 1.0 if case == law.ATTACK else 0.0
     if covered + plain == 0.0:
         return 0.0, 0.0
     is_leader = world.organisations[organisation].leading == state
-    has_veto = terms.can_block(world, organisation, kinds.USE_OF_FORCE, state)
-    has_veto = has_veto and sits_in(world, organisation, organ_for(world, organisation, case), state)
+    has_veto = holds_veto(world, organisation, state, case)
     owes_no_more = has_veto and covered == plain and not is_leader
     allies, own, backed, obligation = 0.0, 0.0, 0.0, 0.0
     for target in range(state if owes_no_more else 0, state + 1 if owes_no_more else world.states.shape[0]):
@@ -182,16 +221,13 @@ def judge_case(
             continue
         willing = logistic(common_interest(world, setting, state, target, foe))
         if is_leader:
-            granted, by_consensus = chances_of_troops(world, setting, organisation, case, target=target, foe=foe, opponent=-1)
-            force = 1.0 + units_for(world, setting, organisation, target)[0]
-            backed += risk * willing * (covered * granted * force - plain * by_consensus)
+            gained = help_gained(world, setting, organisation, case, covered=covered, plain=plain, target=target, foe=foe)
+            backed += risk * willing * gained
         is_safe = has_veto and foe != state
         outvoted = (
             0.0 if is_safe else chances_of_troops(world, setting, organisation, case, target=target, foe=foe, opponent=state)[0]
         )
-        obligation += (
-            risk * (1.0 - willing) * (covered * (outvoted + p.treaty_refusal * (1.0 - outvoted)) - plain * p.treaty_refusal)
-        )
+        obligation += risk * (1.0 - willing) * duty_added(setting, covered, plain, outvoted)
     return own + ratio(backed, allies), ratio(obligation, allies)
 
 
@@ -219,6 +255,11 @@ def judge_terms(world: WorldRows, setting: SettingRows, organisation: int, state
         is_at_home = case == law.REVOLT
         covered = cover_at_home(world, setting, organisation) if is_at_home else cover_of(world, setting, organisation, case)
         gained, owed = judge_case(world, setting, organisation, state, case=case, covered=covered, quick=quick)
+        protection, obligations = protection + gained, obligations + owed
+    for row in range(world.known_risks.shape[0] if organisation == world.now[0].focus else 0):
+        if world.known_risks[row].legal_case == 0:
+            break
+        gained, owed = judge_known_risk(world, setting, organisation, state, row)
         protection, obligations = protection + gained, obligations + owed
     if world.organisations[organisation].leading == state:
         allies, kept_in = 0.0, 0.0

@@ -18,6 +18,7 @@ from sim.rules.orders.edits import Refusal
 from sim.rules.orders.initiatives import OPTIONS, Ask, take_initiative
 from sim.rules.orders.lift_orders import take_assignment
 from sim.rules.orders.prices import today
+from sim.rules.orders.visits import read_has_calendar
 from sim.rules.vocab import kinds
 from sim.rules.vocab.contingents import FIRST_CAVEAT, SEND_AT_A_PRICE, SEND_TO_GUARD
 from sim.rules.world.buffer import StateBuffer
@@ -151,6 +152,8 @@ def order(
         return answer(space, place, ask, by)
     if ask.kind in ANSWERS:
         return Refusal(None, Message("no {} on {} is open to this state", kinds.DECISION_KINDS[ask.kind], ask.subject))
+    if setting.calendar_plan["tokens"][0] > 0 and read_has_calendar(space.world, ask.state):
+        return Refusal(None, Message("in a campaign, you act only at its summits and appeals"))
     return take_initiative(space, setting, ask, by)
 
 

@@ -10,6 +10,8 @@ chapter: an ally appeals for troops."""
 NO_STEP, ACT, VISIT, CALL, SUMMIT, CRISIS, NIGHT, PHONE, CHAPTER = range(9)
 
 MOST_ACTS = 4
+MOST_STEPS = 6
+"""The most summits and appeals in one act of a campaign."""
 MOST_TERMS = 8
 """The most objectors, bills or tours from which an appeal's are dealt."""
 
@@ -38,9 +40,15 @@ NEUTRAL, FRIEND, BETRAYED = range(3)
 MOST_MOTIONS = 16
 AGENDA = 3
 """The most motions on one summit's agenda."""
-SUMMITS = ("nothing", *(f"motion_{number}" for number in range(1, MOST_MOTIONS + 1)))
-"""The options of a summit: table nothing, or one of the calendar's motions."""
+SUMMITS = ("nothing", *(f"motion_{number}" for number in range(1, MOST_MOTIONS + 1)), "call_vote", "pay_some", "pay_all")
+"""The options of a summit: table nothing, or one of the calendar's motions. In a campaign those are the steps of its plates,
+and a second decision says which opponents are paid: none, the firmer half, or all."""
 NOTHING = 0
+CALL_VOTE, PAY_SOME, PAY_ALL = range(MOST_MOTIONS + 1, MOST_MOTIONS + 4)
+
+DEMANDS = ("none", "token", "vote")
+"""What an opponent wants at a campaign's summit: a token, or the state's vote at its appeal later in the act."""
+NO_DEMAND, TOKEN_WANTED, VOTE_WANTED = range(3)
 
 OUTCOMES = ("security", "office", "independence")
 """What a calendar scores, each from 0 to `FULL`."""

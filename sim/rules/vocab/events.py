@@ -880,7 +880,7 @@ E_BRIGADE_PLEDGED = event(
 )
 E_BRIGADE_WITHHELD = event(
     "brigade withheld", "diplomacy",
-    "{who} withholds the brigade that it pledged to {whom|an ally}",
+    "{who} withholds the troops that it pledged to {whom|an ally}",
 )
 E_BRIGADE_STAYS = event(
     "brigade stays", "forces",
@@ -1041,6 +1041,10 @@ E_RESENTED = event(  # `subject` is the rival patron
 E_BASE_MISSED = event(
     "base missed", "diplomacy",
     "relations between {who} and {whom|its host} cool over the closing of a base",
+)
+E_VOTE_PAID = event(
+    "summit vote paid", "diplomacy",
+    "{who} pays the price that {whom|an ally} asks for its vote at the summit",
 )
 # fmt: on
 

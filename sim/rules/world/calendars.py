@@ -19,9 +19,41 @@ def has_calendar(world: WorldRows, state: int) -> bool:
 
 
 @rule
+def has_plates(setting: SettingRows) -> bool:
+    """Return True if the calendar is a campaign."""
+    return setting.calendar_plan[0].tokens > 0
+
+
+@rule
+def announced_event(world: WorldRows, setting: SettingRows) -> int:
+    """Return the event of the announced crisis."""
+    return setting.crisis_definitions[world.calendar[0].announced].event
+
+
+@rule
+def last_day_of_crisis(world: WorldRows, setting: SettingRows) -> int:
+    """Return the day on which the announced crisis is counted if the fighting goes on."""
+    return setting.crisis_definitions[world.calendar[0].announced].last_day
+
+
+@rule
+def appeal_to_come(world: WorldRows, setting: SettingRows, place: int) -> int:
+    """Return the number of an appeal of the campaign's present act that has not begun, or -1. `place` 0 is the next."""
+    for index in range(world.calendar[0].next_step, setting.calendar_steps.shape[0]):
+        step = setting.calendar_steps[index]
+        if step.kind == calendars.CRISIS and setting.crisis_definitions[step.subject].act == world.calendar[0].act:
+            break
+        if step.kind == calendars.CHAPTER:
+            if place == 0:
+                return step.subject
+            place -= 1
+    return -1
+
+
+@rule
 def is_announced(world: WorldRows, setting: SettingRows, serial: int) -> bool:
     """Return True if the crisis with this serial is the one that a calendar has announced, and that calendar is still open."""
-    return world.calendar[0].stage == calendars.IN_CRISIS and serial == world.events[setting.calendar_plan[0].event].crisis
+    return world.calendar[0].stage == calendars.IN_CRISIS and serial == world.events[announced_event(world, setting)].crisis
 
 
 @rule

@@ -107,6 +107,10 @@ class World(Tables):
     summit_motions: np.ndarray
     outcomes: np.ndarray
     chapters: np.ndarray
+    acts: np.ndarray
+    plate_steps: np.ndarray
+    first_clauses: np.ndarray
+    known_risks: np.ndarray
     clauses: np.ndarray
     clause_interests: np.ndarray
     office_risks: np.ndarray
@@ -151,6 +155,9 @@ class Setting(Tables):
     ally_definitions: np.ndarray
     appeal_definitions: np.ndarray
     appeal_terms: np.ndarray
+    crisis_definitions: np.ndarray
+    step_definitions: np.ndarray
+    step_clauses: np.ndarray
     clause_definitions: np.ndarray
     clause_levels: np.ndarray
     clause_stakes: np.ndarray

@@ -1421,6 +1421,10 @@ class CalendarRow:
     chapter: int
     tour: int
     wear: float
+    announced: int
+    act: int
+    tabled: int
+    motion: int
 
 
 class AskRow:
@@ -1453,6 +1457,11 @@ class OutcomeRow:
     saved_stance: float
     saved_debt: float
     cost_of_war: float
+    tokens_lent: float
+    was_ally: int
+    assent: float
+    demand: int
+    is_paid: int
 
 
 class ChapterRow:
@@ -1469,6 +1478,35 @@ class ChapterRow:
     dead_before: float
     casualties: float
     ground_lost: float
+
+
+class ActRow:
+    """A row of `world.acts`."""
+
+    crisis: int
+    kept: float
+
+
+class PlateStepRow:
+    """A row of `world.plate_steps`."""
+
+    in_force: int
+    paid: int
+
+
+class FirstClauseRow:
+    """A row of `world.first_clauses`."""
+
+    value: float
+
+
+class KnownRiskRow:
+    """A row of `world.known_risks`."""
+
+    legal_case: int
+    event: int
+    target: int
+    foe: int
 
 
 class ClauseRow:
@@ -1673,6 +1711,14 @@ class WorldTables(Protocol):
     def outcomes(self) -> Rows[int, OutcomeRow]: ...
     @property
     def chapters(self) -> Rows[int, ChapterRow]: ...
+    @property
+    def acts(self) -> Rows[int, ActRow]: ...
+    @property
+    def plate_steps(self) -> Rows[int, PlateStepRow]: ...
+    @property
+    def first_clauses(self) -> Rows[tuple[int, int], FirstClauseRow]: ...
+    @property
+    def known_risks(self) -> Rows[int, KnownRiskRow]: ...
     @property
     def clauses(self) -> Rows[int, ClauseRow]: ...
     @property
@@ -2328,6 +2374,7 @@ class ParameterRow:
     calendar_objection: float
     calendar_gift: float
     calendar_applause: float
+    calendar_lost_ally: float
     gauge_start: float
     gauge_call_up: float
     gauge_promise: float
@@ -2385,6 +2432,7 @@ class ParameterRow:
     unit_cost_abroad: float
     treaty_obligations: float
     treaty_protection: float
+    treaty_known_risk: float
     treaty_refusal: float
     treaty_contested: float
     treaty_veto: float
@@ -2643,10 +2691,7 @@ class CalendarPlanRow:
 
     rival: int
     outsider: int
-    event: int
-    crisis_line: int
     measure: int
-    last_day: int
     office: float
     independence: float
     brigade: int
@@ -2656,6 +2701,8 @@ class CalendarPlanRow:
     on_leaving: int
     on_return: int
     on_rest: int
+    tokens: int
+    token_share: float
 
 
 class CalendarStepRow:
@@ -2734,6 +2781,30 @@ class AppealTermRow:
     objector: int
     bill: float
     is_long: int
+
+
+class CrisisDefinitionRow:
+    """A row of `setting.crisis_definitions`."""
+
+    event: int
+    day: int
+    last_day: int
+    act: int
+
+
+class StepDefinitionRow:
+    """A row of `setting.step_definitions`."""
+
+    needs: int
+    ties: int
+    clauses: int
+
+
+class StepClauseRow:
+    """A row of `setting.step_clauses`."""
+
+    clause: int
+    value: float
 
 
 class ClauseDefinitionRow:
@@ -2988,6 +3059,12 @@ class SettingTables(Protocol):
     def appeal_definitions(self) -> Rows[int, AppealDefinitionRow]: ...
     @property
     def appeal_terms(self) -> Rows[tuple[int, int], AppealTermRow]: ...
+    @property
+    def crisis_definitions(self) -> Rows[int, CrisisDefinitionRow]: ...
+    @property
+    def step_definitions(self) -> Rows[int, StepDefinitionRow]: ...
+    @property
+    def step_clauses(self) -> Rows[tuple[int, int], StepClauseRow]: ...
     @property
     def clause_definitions(self) -> Rows[int, ClauseDefinitionRow]: ...
     @property

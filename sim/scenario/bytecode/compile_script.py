@@ -193,9 +193,10 @@ class _ScriptCompiler:
             return CompiledCalendar()
         encoder = Encoder(self.lookup, path=("calendar",), put=self.put, compiled=self.compiled, grounds=self.grounds)
         encoder.state(calendar.state, "state")
-        encoder.state(calendar.rival.state, "rival", "state")
+        encoder.state(calendar.rival.state if calendar.rival else None, "rival", "state")
         encoder.state(calendar.abroad.to if calendar.abroad else None, "abroad", "to")
-        encoder.event(calendar.crisis.event, "crisis", "event")
+        if calendar.crisis is not None:
+            encoder.event(calendar.crisis.event, "crisis", "event")
         for state, ally in calendar.allies.items():
             encoder.state(state, "allies", state)
             encoder.state(ally.sways, "allies", state, "sways")
@@ -205,10 +206,13 @@ class _ScriptCompiler:
             for index, state in enumerate(motion.plot.targets if motion.plot else ()):
                 encoder.state(state, "motions", name, "plot", "targets", index)
         for number, act in enumerate(calendar.acts):
-            if act.appeal is not None:
-                encoder.event(act.appeal.event, "acts", number, "appeal", "event")
-                for state in act.appeal.objectors:
-                    encoder.state(state, "acts", number, "appeal", "objectors", state)
+            for path, one in (((), act), *((("steps", index), step) for index, step in enumerate(act.steps))):
+                if one.appeal is not None:
+                    encoder.event(one.appeal.event, "acts", number, *path, "appeal", "event")
+                    for state in one.appeal.objectors:
+                        encoder.state(state, "acts", number, *path, "appeal", "objectors", state)
+            for index, crisis in enumerate(act.crises):
+                encoder.event(crisis.event, "acts", number, "crises", index, "event")
         return compile_calendar(calendar, {name: event.at for name, event in self.scenario.events.items() if event.at}, encoder)
 
     def event(self, name: str, event: EventEntry) -> None:

@@ -160,8 +160,10 @@ def apply_cover_and_force(
         _overrule_founding(own, layers, force)
         _bring_in(own, layers, "force", {"force": force}, start and events["force"])
     for path, effect in amendments:
-        day = _day(written.value((*path[:2], "at"))) or first
-        _expand_amendment(Treaty(written, str(effect.get("organisation")), day, path, own.faults), effect)
+        is_step = path[0] == "calendar"
+        day = _day(written.value(("calendar", "opens") if is_step else (*path[:2], "at"))) or first
+        organisation = own.organisation if is_step else str(effect.get("organisation"))
+        _expand_amendment(Treaty(written, organisation, day, path, own.faults), effect, is_step)
     return own.faults
 
 
@@ -171,8 +173,8 @@ def _day(value: object) -> str | None:
     return None
 
 
-def _expand_amendment(treaty: Treaty, effect: dict[str, Any]) -> None:
-    """Move an amendment's levers under its `set`, whose own keys stand."""
+def _expand_amendment(treaty: Treaty, effect: dict[str, Any], only_adds: bool) -> None:
+    """Move an amendment's levers under its `set`, whose own keys stand. If it `only_adds` cases, it leaves the others alone."""
     force = treaty.force_keys(effect["force"]) if effect.get("force") is not None else None
     cases, charter = treaty.covered_cases(effect.get("covers")), treaty.charter()
     if cases and charter:
@@ -182,7 +184,8 @@ def _expand_amendment(treaty: Treaty, effect: dict[str, Any]) -> None:
         restated = {
             case: charter.measures_in(case) if rung in charter.measures_in(case) else rung for case, rung in restated.items()
         }
-        changes = restated | treaty.changed_powers(charter, powers) or {"attack": charter.measures_in("attack")}
+        changes = restated | ({} if only_adds else treaty.changed_powers(charter, powers))
+        changes = changes or {"attack": charter.measures_in("attack")}
         effect["set"] = merged({"in_case_of": changes}, effect.get("set", {}))
         del effect["covers"]
     if force is not None:

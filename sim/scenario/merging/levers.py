@@ -1,4 +1,4 @@
-"""The treaty's three levers, `covers`, `voting` and `force`, as keys of a scenario or of an amendment.
+"""The treaty's three levers, `covers`, `voting` and `force`, as keys of a scenario, of an amendment or of a plate's step.
 
 Each is replaced by the charter keys that it stands for, so nothing after loading knows of it.
 """
@@ -8,6 +8,7 @@ from typing import Any
 
 from sim.scenario.errors import Diagnostic
 from sim.scenario.merging.assembly import as_mapping
+from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.merging.voting import AMENDMENT, CRISIS_MATTERS, apply_voting, rule_for, unknown_rule
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.reader.merged_source import MergedSource
@@ -25,6 +26,7 @@ def apply_levers(written: MergedSource, layers: Sequence[MergedSource], start: s
     """
     faults = []
     amendments = [found for section in ("events", "cards") for found in _amendments(written.data.get(section), (section,))]
+    amendments += _plate_steps(written)
     for path, effect in amendments:
         if isinstance(effect.get("voting"), str):
             faults += _expand_voting(written, path, effect)
@@ -44,6 +46,14 @@ def _amendments(node: Any, path: KeyPath) -> Iterator[tuple[KeyPath, dict[str, A
                 yield (*path, key), child
         elif isinstance(child, dict | list):
             yield from _amendments(child, (*path, key))
+
+
+def _plate_steps(written: MergedSource) -> Iterator[tuple[KeyPath, dict[str, Any]]]:
+    """Yield the path and the keys of each step of a campaign's plates, which is an amendment too."""
+    for plate, entry in mapping_entries(written.value(("calendar", "plates"))):
+        for name, step in mapping_entries(entry.get("steps")):
+            if isinstance(step.get("set", {}), dict):
+                yield ("calendar", "plates", plate, "steps", name), step
 
 
 def _expand_voting(written: MergedSource, path: KeyPath, effect: dict[str, Any]) -> list[Diagnostic]:

@@ -6,6 +6,7 @@ from typing import Annotated, Literal, Self
 from pydantic import Field, model_validator
 
 from sim.rules.vocab import calendars
+from sim.scenario.models.campaigns import PlateEntry, PlateStepEntry, PoolCrisis, TokensEntry
 from sim.scenario.models.common import Day, Identifier, Strict, Text
 from sim.scenario.models.effects.registry import PlainEffect
 from sim.scenario.models.objectives import Expression, Level100
@@ -61,14 +62,36 @@ class AppealEntry(Strict):
         ["short"], description="`long` keeps the brigade until the next appeal is over, or through the state's own crisis"
     )
     days: Annotated[int, Field(ge=7, le=180)] = Field(25, description="days after which a truce ends the crisis")
+    recorded: bool = Field(
+        False, description="in a campaign, whether it follows a recorded crisis, and so is not called invented"
+    )
+
+
+class StepEntry(Strict):
+    """A step of a campaign's act: a summit or an ally's appeal."""
+
+    summit: SummitEntry | None = None
+    appeal: AppealEntry | None = None
+
+    @model_validator(mode="after")
+    def _is_one(self) -> Self:
+        if (self.summit is None) == (self.appeal is None):
+            raise ValueError("a step is one summit or one appeal: write either `summit` or `appeal`")
+        return self
 
 
 class ActEntry(Strict):
-    """An act: visits that lead to a summit, or an ally's appeal and the visits after it."""
+    """An act: visits that lead to a summit, an ally's appeal and the visits after it, or a campaign's steps and crises."""
 
     appeal: AppealEntry | None = Field(None, description="the appeal that begins the act")
     visits: Annotated[list[Day], Field(max_length=4)] = Field(default_factory=list, description="the days of the visits")
     summit: SummitEntry | None = None
+    steps: Annotated[list[StepEntry], Field(max_length=calendars.MOST_STEPS)] = Field(
+        default_factory=list, description="in a campaign, its summits and appeals in order"
+    )
+    crises: Annotated[list[PoolCrisis], Field(max_length=6)] = Field(
+        default_factory=list, description="in a campaign, the pool from which the crisis that ends it is drawn"
+    )
 
 
 class BrigadeEntry(Strict):
@@ -198,8 +221,12 @@ class CalendarEntry(Strict):
     opens: Day = Field(description="its first day, on which a bookmark for its state should start")
     office: Level100 = Field(70.0, description="its initial office")
     independence: Level100 = Field(70.0, description="its initial independence")
-    rival: RivalEntry
-    crisis: AnnouncedCrisis
+    rival: RivalEntry | None = None
+    crisis: AnnouncedCrisis | None = None
+    plates: Annotated[dict[Identifier, PlateEntry], Field(max_length=3)] = Field(
+        default_factory=dict, description="the changes to the charter that its summits offer; they make it a campaign"
+    )
+    tokens: TokensEntry | None = Field(None, description="required in a campaign")
     acts: Annotated[list[ActEntry], Field(min_length=1, max_length=calendars.MOST_ACTS)] = Field(description="its acts, in order")
     brigade: BrigadeEntry | None = Field(None, description="required if the acts have appeals")
     abroad: AbroadEntry | None = None
@@ -217,12 +244,22 @@ class CalendarEntry(Strict):
     @property
     def appeals(self) -> list[AppealEntry]:
         """The acts' appeals in order; none in a calendar of summits."""
-        return [act.appeal for act in self.acts if act.appeal is not None]
+        return [one.appeal for act in self.acts for one in (act, *act.steps) if one.appeal is not None]
 
     @property
     def summits(self) -> list[SummitEntry]:
         """The acts' summits in order; none in a calendar of appeals."""
-        return [act.summit for act in self.acts if act.summit is not None]
+        return [one.summit for act in self.acts for one in (act, *act.steps) if one.summit is not None]
+
+    @property
+    def plate_steps(self) -> list[tuple[str, str, PlateStepEntry]]:
+        """The steps of all plates in order, each after the ids of its plate and of itself."""
+        return [(plate, name, step) for plate, entry in self.plates.items() for name, step in entry.steps.items()]
+
+    @property
+    def pool(self) -> list[PoolCrisis]:
+        """The crises that a campaign's acts may announce, in order."""
+        return [crisis for act in self.acts for crisis in act.crises]
 
     @property
     def effects(self) -> list[PlainEffect]:
@@ -232,4 +269,4 @@ class CalendarEntry(Strict):
 
     def is_played_by(self, state: str, first_day: date) -> bool:
         """Return whether a game of a state that begins on a day is a game of this calendar."""
-        return state == self.state and self.opens <= first_day <= self.crisis.until
+        return state == self.state and self.opens <= first_day <= (self.crisis.until if self.crisis else date.max)

@@ -415,7 +415,8 @@ def _texts(scenario: Scenario) -> Iterable[tuple[tuple[str, str], Mapping[Any, A
     for name, words in scenario.words.items():
         yield ("variables", name), words
     if (calendar := scenario.calendar) is not None:
-        yield ("calendar", "rival"), calendar.rival.name
+        if calendar.rival is not None:
+            yield ("calendar", "rival"), calendar.rival.name
         for number, ask in enumerate(calendar.asks.values()):
             yield ("asks", str(number)), ask.title
             if ask.taken is not None:

@@ -6,6 +6,7 @@ from sim.rules.world.layout import Setting, World
 from sim.rules.world.rng_keys import hash_id
 from sim.scenario.load import LoadedScenario
 from sim.scenario.models.calendars import BillEntry, CalendarEntry
+from sim.scenario.models.charters import MEASURES
 from sim.scenario.tables.law import NOBODY
 
 
@@ -16,23 +17,24 @@ def fill_calendar(world: World, setting: Setting, loaded: LoadedScenario) -> Non
     world.calendar["state"] = world.calendar["defender"] = world.calendar["courted"] = world.calendar["plot"] = NOBODY
     world.calendar["chapter"] = world.calendar["tour"] = world.chapters["objector"] = NOBODY
     setting.ally_definitions["sways"] = setting.calendar_plan["brigade"] = setting.appeal_terms["objector"] = NOBODY
+    world.calendar["tabled"] = world.acts["crisis"] = setting.step_definitions["needs"] = NOBODY
     if calendar is None:
         return
     world.calendar["stage"], world.calendar["state"] = calendars.WAITING, names.state(calendar.state)
     world.calendar["due"] = calendar.opens.toordinal()
-    event = names.event(calendar.crisis.event)
+    tokens = calendar.tokens
     setting.calendar_plan[0] = (
-        names.state(calendar.rival.state),
+        names.state(calendar.rival.state if calendar.rival else None),
         names.state(calendar.abroad.to if calendar.abroad else None),
-        event,
-        setting.script["effects"][event],  # an event's `crisis` is its first effect
-        kinds.INSTRUMENTS.index(calendar.crisis.measure),
-        calendar.crisis.until.toordinal(),
+        kinds.INSTRUMENTS.index(calendar.crisis.measure) if calendar.crisis else troops_of_campaign(loaded),
         calendar.office,
         calendar.independence,
         *brigade_fields(loaded, calendar),
         *loaded.script.calendar.brigade,
+        *((tokens.count, tokens.share) if tokens else (0, 0.0)),
     )
+    fill_crises(setting, loaded, calendar)
+    fill_plates(setting, loaded, calendar)
     setting.calendar_steps[:] = [*map(tuple, loaded.script.calendar.steps)]
     setting.ask_definitions["holder"] = NOBODY  # of the placeholder row, if there are no asks
     for index, ask in enumerate(loaded.script.calendar.asks):
@@ -43,6 +45,30 @@ def fill_calendar(world: World, setting: Setting, loaded: LoadedScenario) -> Non
         bill = ally.phone.bill if ally.phone else BillEntry()
         row = (ally.lean, names.state(ally.sways), ally.phone is not None, bill.office, bill.independence, bill.troops)
         setting.ally_definitions[names.state(state)] = row
+
+
+def troops_of_campaign(loaded: LoadedScenario) -> int:
+    """Return the troops that a campaign's appeals ask for: the rapid reaction force, or else the strongest on the ladder."""
+    ladder = [MEASURES.index(rung) for rung in loaded.scenario.organisations[loaded.scenario.focus].charter.ladder]
+    return kinds.RAPID_REACTION_FORCE if kinds.RAPID_REACTION_FORCE in ladder else max({*ladder} & {*kinds.TROOPS})
+
+
+def fill_crises(setting: Setting, loaded: LoadedScenario, calendar: CalendarEntry) -> None:
+    """Fill the definition of the announced crisis, or of a campaign's pools."""
+    days = {name: event.at.toordinal() for name, event in loaded.scenario.events.items() if event.at}
+    rows = [(one.event, days[one.event] + one.days, number) for number, act in enumerate(calendar.acts) for one in act.crises]
+    rows += [(calendar.crisis.event, calendar.crisis.until.toordinal(), 0)] if calendar.crisis else []
+    setting.crisis_definitions[:] = [(loaded.names.event(event), days[event], last, act) for event, last, act in rows]
+
+
+def fill_plates(setting: Setting, loaded: LoadedScenario, calendar: CalendarEntry) -> None:
+    """Fill the definitions of the plates' steps."""
+    for index, ((plate, name, step), clauses) in enumerate(
+        zip(calendar.plate_steps, loaded.script.calendar.reforms, strict=True)
+    ):
+        is_free = calendar.plates[plate].any_order or name == next(iter(calendar.plates[plate].steps))
+        setting.step_definitions[index] = NOBODY if is_free else index - 1, step.ties, len(clauses)
+        setting.step_clauses[index, : len(clauses)] = [*clauses]
 
 
 def brigade_fields(loaded: LoadedScenario, calendar: CalendarEntry) -> tuple[int, float, float, float]:

@@ -57,7 +57,8 @@ def check_appeal(review: ValidationContext, calendar: CalendarEntry, appeal: App
         message = f"{event.crisis.target} would object to its own appeal"
         review.error("calendar", (*path, "objectors", event.crisis.target), message, "name another member")
     unit = review.scenario.units.get(calendar.brigade.unit) if calendar.brigade else None
-    if unit is None or unit.force == calendar.crisis.measure:  # otherwise `check_brigade` reports the measure
+    # A campaign's reforms decide what is lawful, and `check_brigade` reports a unit of another force.
+    if calendar.crisis is not None and (unit is None or unit.force == calendar.crisis.measure):
         check_force_is_lawful(review, shorten(calendar.crisis.measure), event.crisis, event.at, (*path, "event"))
     return event.at
 
@@ -120,6 +121,7 @@ def check_brigade(review: ValidationContext, calendar: CalendarEntry) -> None:
     if calendar.brigade is None:
         review.error("calendar", ("calendar", "acts"), "an appeal needs a brigade", f"write `brigade: {{unit: …}}`, and {hint}")
         return
+    assert calendar.crisis is not None
     name = calendar.brigade.unit
     if name not in own:
         review.error("calendar", path, f"{calendar.state} has no unit {name} in {scenario.focus}", hint)

@@ -5,6 +5,7 @@ from datetime import date
 from sim.scenario.models.calendars import CalendarEntry
 from sim.scenario.reader.document import KeyPath
 from sim.scenario.validation.check_appeals import check_appeals
+from sim.scenario.validation.check_campaigns import check_campaign, check_keys_without_plates
 from sim.scenario.validation.context import ValidationContext
 
 
@@ -14,6 +15,11 @@ def check_calendar(review: ValidationContext) -> None:
     if calendar is None:
         return
     check_parties(review, calendar)
+    if calendar.plates:
+        check_campaign(review, calendar)
+        return
+    if not check_keys_without_plates(review, calendar):
+        return
     check_night(review, calendar)
     check_motions(review, calendar)
     crisis_day = check_crisis(review, calendar)
@@ -57,7 +63,7 @@ def check_keys_of_summits(review: ValidationContext, calendar: CalendarEntry) ->
 def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
     """Check that the state is not its own rival or ally, and that those who ask have a seat in the council."""
     focus = review.scenario.organisations.get(review.scenario.focus)
-    others: list[tuple[KeyPath, str | None]] = [(("rival", "state"), calendar.rival.state)]
+    others: list[tuple[KeyPath, str | None]] = [(("rival", "state"), calendar.rival.state)] if calendar.rival else []
     others += [(("abroad", "to"), calendar.abroad.to)] if calendar.abroad else []
     members: list[tuple[KeyPath, str | None]] = [(("allies", ally), ally) for ally in calendar.allies]
     for state, ally in calendar.allies.items():
@@ -73,6 +79,9 @@ def check_parties(review: ValidationContext, calendar: CalendarEntry) -> None:
     for number, act in enumerate(calendar.acts):
         objectors = act.appeal.objectors if act.appeal else ()
         members += [(("acts", number, "appeal", "objectors", state), state) for state in objectors]
+        for index, step in enumerate(act.steps):
+            objectors = step.appeal.objectors if step.appeal else ()
+            members += [(("acts", number, "steps", index, "appeal", "objectors", state), state) for state in objectors]
     for name, motion in calendar.motions.items():
         members += [(("motions", name, "interests", state), state) for state in motion.interests]
         targets = enumerate(motion.plot.targets if motion.plot else ())
@@ -117,6 +126,7 @@ def check_motions(review: ValidationContext, calendar: CalendarEntry) -> None:
 
 def check_crisis(review: ValidationContext, calendar: CalendarEntry) -> date | None:
     """Check the announced crisis, and return its day if it is valid."""
+    assert calendar.crisis is not None
     event, span = review.scenario.events.get(calendar.crisis.event), review.scenario.span
     if event is None:
         return None

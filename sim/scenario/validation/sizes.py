@@ -6,6 +6,7 @@ from pydantic import BaseModel
 
 from sim.rules.script.opcodes import OPCODES, SEND_TROOPS
 from sim.rules.vocab import kinds
+from sim.rules.vocab.calendars import MOST_ACTS
 from sim.rules.world.parameters import SETTING
 from sim.rules.world.tables.order import WORLD
 from sim.rules.world.tables.quantities import RESOURCE_SORTS
@@ -90,6 +91,10 @@ def sizes(scenario: Scenario, script: Script | None = None) -> dict[str, int]:
         "clause_levels": max((len(clause.levels) for clause in scenario.clauses.values()), default=0),
         "office_risks": len(scenario.office_risks),
         "asks": len(scenario.calendar.asks) if scenario.calendar else 0,
+        "acts": len(calendar.acts) if (calendar := scenario.calendar) and calendar.plates else 0,
+        "appeals": max(MOST_ACTS, len(calendar.appeals) if calendar else 0),
+        "plate_steps": len(calendar.plate_steps) if calendar else 0,
+        "announced_crises": len(calendar.pool) if calendar else 0,
         "calendar_steps": len(script.calendar.steps) if script else 0,
         "voyage_forces": capacity.deployments * bool(scenario.routes),
         "voyage_states": len(scenario.states) * bool(scenario.routes),

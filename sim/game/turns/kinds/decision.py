@@ -20,6 +20,7 @@ from sim.game.turns.positions import answer_by_position, has_relief_to_choose
 from sim.game.turns.questions import CATEGORIES, DECISION, PLAN, VOTE, Facts, Move, Turn
 from sim.game.turns.routine import is_grave, is_routine_offer
 from sim.game.view.calendar import DECISIONS, Calendar
+from sim.game.view.campaign import Campaign
 from sim.game.view.cards import Cards
 from sim.game.view.council import Council
 from sim.game.view.fights import Fights
@@ -85,6 +86,8 @@ class Decision(Kind):
     def matters(self) -> bool:
         """Return whether the decision is more than routine, and no earlier answer or card settles it."""
         game, kind, calendar = self.game, self.decision.kind, Calendar(self.game, self.seat)
+        if Campaign(game, self.seat).exists:
+            return False  # it has kinds of its own
         if kind not in (*DECISIONS, "own_help") and calendar.exists and calendar.stage == "open":
             return False  # the seat prepares for its crisis
         if answer_by_position(game, self.decision) is not None:

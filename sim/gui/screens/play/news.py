@@ -135,7 +135,7 @@ def visit_text(calendar: Calendar, followed: Sequence[Consequence]) -> str:
 
 def _consequence_line(calendar: Calendar, one: Consequence) -> tuple[str, str]:
     entry, say, names = calendar.entry, calendar.say, calendar.game.names
-    values = {"state": states_words(names, names.state(one.state or None)), "rival": say(entry.rival.name)}
+    values = {"state": states_words(names, names.state(one.state or None)), "rival": say(calendar.rival.name)}
     ask, motion, ally = entry.asks.get(one.subject), entry.motions.get(one.subject), entry.allies.get(one.state)
     icon, words = "handshake", ""
     if words := news_of(calendar, one):

@@ -21,7 +21,7 @@ from sim.rules.orders.prices import open_crisis_index
 from sim.rules.orders.troop_orders import theatre_of
 from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
-from sim.rules.world.calendars import is_announced
+from sim.rules.world.calendars import is_announced, last_day_of_crisis
 from sim.rules.world.crises.occupation import country_of
 
 NARROWEST_KM = 60.0
@@ -56,7 +56,7 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
         dict(refusals(chamber.space, chamber.setting, serial)),
     )  # fmt: skip
     if world.states["played"].any() and call(is_announced, world, chamber.setting, serial):
-        war = war._replace(last_day=int(chamber.setting.calendar_plan["last_day"][0]))
+        war = war._replace(last_day=int(call(last_day_of_crisis, world, chamber.setting)))
     subject = (*view.subject, *(town.entry for town in towns if town.entry))
     return Stage(card, view._replace(subject=subject, narrowest=NARROWEST_KM, margin=(90.0, 56.0)), (), war=war)
 

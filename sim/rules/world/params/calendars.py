@@ -29,6 +29,7 @@ CALENDAR_PARAMETERS: tuple[Parameter, ...] = (
     assumed("calendar_objection", 1.4, 0.0, 3.0, "index", "favour that a no earns with an appeal's objector; a yes loses half"),
     assumed("calendar_gift", 1.0, 0.0, 3.0, "index", "with appeals: favour that paying an ask earns"),
     assumed("calendar_applause", 0.5, 0.0, 2.0, "share", "office that a no to an appeal gains, relative to the bill of sending"),
+    assumed("calendar_lost_ally", 5.0, 0.0, 50.0, "points", "in a campaign: the score that each lost ally costs"),
     assumed("gauge_start", 70.0, 1.0, 100.0, "points", "in a what-if: office and independence on the first day"),
     assumed("gauge_call_up", 24.0, 0.0, 100.0, "points", "in a what-if: office lost by doubling the troops that began the fight"),
     assumed("gauge_promise", 3.0, 0.0, 20.0, "points", "in a what-if: the price of a promise or a payment, for each logit"),

@@ -10,6 +10,7 @@ TREATY_PARAMETERS: tuple[Parameter, ...] = (
             "judgement: enough for some members to refuse a majority rule, and too little to break up the recorded alliances"),
     assumed("treaty_protection", 1.5, 0.0, 6.0, "logit", "the weight of protection, per unit of risk that is surely met",
             "judgement: the same as `tie_threat`"),
+    assumed("treaty_known_risk", 1.0, 0.0, 4.0, "index", "the risk that a member sees in a crisis which a campaign announces"),
     assumed("treaty_refusal", 0.25, 0.0, 1.0, "share", "obligation in having to refuse an ally, relative to being outvoted"),
     assumed("treaty_contested", 0.5, 0.0, 1.0, "share", "how far a case counts as covered if troops need a ruling first"),
     assumed("treaty_veto", 0.01, 0.0, 0.1, "index", "obligation in a lost veto on a matter other than troops"),

@@ -2,6 +2,7 @@
 
 from sim.rules.vocab import calendars
 from sim.rules.world.fields import UNIT, Table, day, flag, identity, index, integer, real
+from sim.rules.world.tables.polity import MOST_RIDERS
 
 POINTS = "0..100"
 
@@ -25,12 +26,52 @@ CALENDAR = Table(
         index("chapter", "the chapter whose appeal is open"),
         index("tour", "the chapter in which the brigade left, while it is away"),
         real("wear", "share", UNIT, "the share of the brigade that is unfit"),
+        integer("announced", "0..", "the row of `crisis_definitions` that is coming, or has come"),
+        integer("act", "0..", "in a campaign, the act, counted from 0"),
+        index("tabled", "in a campaign, the step that is chosen at the open summit"),
+        integer("motion", "0..", "the serial of the motion on that step until it is counted; otherwise 0"),
+    ),
+)
+
+ACTS = Table(
+    "acts",
+    ("acts",),
+    "The acts of a campaign.",
+    (
+        index("crisis", "its row of `crisis_definitions`, once that is announced"),
+        real("kept", "points", POINTS, "the security that this crisis left"),
+    ),
+)
+
+PLATE_STEPS = Table(
+    "plate_steps",
+    ("plate_steps",),
+    "The steps of a campaign's plates.",
+    (flag("in_force", "whether the charter has it"), integer("paid", "0..", "the tokens that bought its votes")),
+)
+
+FIRST_CLAUSES = Table(
+    "first_clauses",
+    ("plate_steps", str(1 + MOST_RIDERS)),
+    "The charter on a campaign's first day.",
+    (real("value", "", "", "the value of the clause in the same place of `step_clauses`"),),
+)
+
+KNOWN_RISKS = Table(
+    "known_risks",
+    (str(2 + calendars.MOST_STEPS),),
+    "The crises that a campaign has announced to the members. The first row without a case ends the list.",
+    (
+        integer("legal_case", "0..13", "its case (`law.CASES`, counted from 1); 0 for an unused row"),
+        index("event", "the event that will open it"),
+        index("target", "the member that it will strike"),
+        index("foe", "the state that will attack"),
     ),
 )
 
 CHAPTERS = Table(
     "chapters",
-    (str(calendars.MOST_ACTS),),
+    ("appeals",),
     "The terms of each ally's appeal, which are dealt when it begins, and what came of it.",
     (
         index("objector", "the member that wants the troops stopped"),
@@ -85,6 +126,11 @@ OUTCOMES = Table(
         real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
         real("saved_debt", "index", "-3..3", "the favours that it owes that state, likewise"),
         real("cost_of_war", "points", POINTS, "in a what-if, the office that the course of the fight has cost it so far"),
+        real("tokens_lent", "", "-12..12", "in a campaign, the tokens that are away until the act ends"),
+        flag("was_ally", "whether it was an ally when the campaign opened"),
+        real("assent", "share", UNIT, "the chance of its yes to the step that a campaign's summit weighed last"),
+        integer("demand", "0..2", "what it wants for that yes (`calendars.DEMANDS`)"),
+        flag("is_paid", "whether it gets that if the step passes"),
     ),
 )
 
@@ -95,10 +141,7 @@ CALENDAR_PLAN = Table(
     (
         index("rival", "the rival, if it is a state"),
         index("outsider", "the outside power that can be visited"),
-        index("event", "the event of the announced crisis"),
-        integer("crisis_line", "0..", "the instruction that opens that crisis"),
         integer("measure", "0..15", "the troops that the state will ask for (`kinds.INSTRUMENTS`)"),
-        day("last_day", "day on which it closes if the fighting goes on"),
         real("office", "points", POINTS, "initial office"),
         real("independence", "points", POINTS, "initial independence"),
         index("brigade", "the unit that answers appeals; -1 in a calendar of summits"),
@@ -108,24 +151,56 @@ CALENDAR_PLAN = Table(
         integer("on_leaving", "0..", "first instruction of the effects of its leaving; 0 for none"),
         integer("on_return", "0..", "the same for its return"),
         integer("on_rest", "0..", "the same for its rest"),
+        integer("tokens", "0..12", "a campaign's tokens; 0 in any other calendar"),
+        real("token_share", "share", UNIT, "each token's share of the defenders"),
     ),
+)
+
+CRISIS_DEFINITIONS = Table(
+    "crisis_definitions",
+    ("announced_crises",),
+    "The crisis that ends the calendar or, in a campaign, the pools of all acts in order.",
+    (
+        index("event", "the event that opens it"),
+        day("day", "its first day"),
+        day("last_day", "day on which it is counted if the fighting goes on"),
+        integer("act", "0..", "its act, counted from 0"),
+    ),
+)
+
+STEP_DEFINITIONS = Table(
+    "step_definitions",
+    ("plate_steps",),
+    "The steps of a campaign's plates, plate by plate.",
+    (
+        index("needs", "the step on which it rests"),
+        integer("ties", "0..1", "the tokens that it ties while it is in force"),
+        integer("clauses", f"0..{1 + MOST_RIDERS}", "how many of its `step_clauses` are used"),
+    ),
+)
+
+STEP_CLAUSES = Table(
+    "step_clauses",
+    ("plate_steps", str(1 + MOST_RIDERS)),
+    "What each step writes into the charter.",
+    (integer("clause", "0..", "the clause's number (`sim.rules.world.law`)"), real("value", "", "", "its new value")),
 )
 
 CALENDAR_STEPS = Table(
     "calendar_steps",
     ("calendar_steps",),
-    "The steps of the calendar in order. The crisis is the last.",
+    "The steps of the calendar in order. A crisis is the last. A campaign skips those that it has not drawn.",
     (
         day("day", "its day"),
         integer("kind", f"0..{len(calendars.STEPS) - 1}", "`calendars.STEPS`"),
-        integer("subject", "0..", "the ask of a call; the day of an act's last visit; the number of a chapter"),
+        integer("subject", "0..", "the ask of a call; the day of an act's last visit; the number of a chapter or crisis"),
         integer("when", "0..", "first instruction of a call's condition; 0 for none"),
     ),
 )
 
 APPEAL_DEFINITIONS = Table(
     "appeal_definitions",
-    (str(calendars.MOST_ACTS),),
+    ("appeals",),
     "The allies' appeals.",
     (
         index("event", "the event that opens the crisis"),
@@ -139,7 +214,7 @@ APPEAL_DEFINITIONS = Table(
 
 APPEAL_TERMS = Table(
     "appeal_terms",
-    (str(calendars.MOST_ACTS), str(calendars.MOST_TERMS)),
+    ("appeals", str(calendars.MOST_TERMS)),
     "The lists from which an appeal's terms are dealt. Each column is drawn separately.",
     (
         index("objector", "a member that may object"),
@@ -210,8 +285,8 @@ ALLY_DEFINITIONS = Table(
     ),
 )
 
-WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES, CHAPTERS)
+WORLD_TABLES = (CALENDAR, ASKS, SUMMIT_MOTIONS, OUTCOMES, CHAPTERS, ACTS, PLATE_STEPS, FIRST_CLAUSES, KNOWN_RISKS)
 SETTING_TABLES = (
     CALENDAR_PLAN, CALENDAR_STEPS, ASK_DEFINITIONS, MOTION_DEFINITIONS, MOTION_INTERESTS, ALLY_DEFINITIONS, APPEAL_DEFINITIONS,
-    APPEAL_TERMS,
+    APPEAL_TERMS, CRISIS_DEFINITIONS, STEP_DEFINITIONS, STEP_CLAUSES,
 )  # fmt: skip

@@ -1,0 +1,189 @@
+"""The two briefs of a campaign's summit: the change to propose, and the opponents to pay."""
+
+from collections.abc import Iterable
+
+from sim.game.briefs.campaigns import announcement, forecast_reading, points, with_forecast
+from sim.game.briefs.records import Brief, Caption, Effect, Stand
+from sim.game.briefs.wording import PASSING, odds_words, rule_words, states_words
+from sim.game.view.summit import Motive, Payment, Reform, Summit
+from sim.narration.names import sentence_case
+from sim.rules.vocab import kinds
+from sim.rules.vocab.number_format import percent
+from sim.utils.language.messages import translatable
+from sim.utils.language.translation import translate
+
+NOTHING = "summit:nothing"
+SLIGHT = 0.05
+"""The logits below which a motive is not named."""
+ICONS = {"in_case_of": "scale", "votes": "gavel", "force": "tent"}
+"""By the lever that a step moves."""
+BURDENS = translatable({
+    "in_case_of": "Fears its allies' quarrels", "votes": "Does not want to be outvoted", "force": "Would have to pay for it",
+})  # fmt: skip
+
+
+def move_id(reform: Reform) -> str:
+    """Return the id of the move that tables a step."""
+    return f"summit:{'repeal' if reform.is_repeal else 'adopt'}:{reform.plate}:{reform.id}"
+
+
+def lever_of(reform: Reform) -> str:
+    """Return the key of the charter that a step chiefly changes."""
+    return next((key for key in ("in_case_of", "force") if key in reform.entry.set.model_fields_set), "votes")
+
+
+def reform_title(seen: Summit, reform: Reform) -> str:
+    """Return a proposal in a few words."""
+    if reform.is_repeal:
+        return translate("Repeal “{step}”", seen.game.names.language, step=seen.say(reform.entry.label))
+    return seen.say(reform.entry.title)
+
+
+def demand_words(seen: Summit, reform: Reform, state: str) -> str:
+    """Return what a member wants for its yes, or ""."""
+    demand, language = reform.members[state].demand, seen.game.names.language
+    if demand == "vote":
+        return translate("Wants your vote at its appeal", language)
+    return translate("Wants {token}", language, token=seen.say(seen.tokens.one)) if demand == "token" else ""
+
+
+def stands_on(seen: Summit, reform: Reform) -> dict[str, Stand]:
+    """Return where each member stands on a step, with the largest part of its judgement that points that way."""
+    language, stands = seen.game.names.language, {}
+    for state, member in reform.members.items():
+        figures = translate("Chance of a yes: {chance}", language, chance=percent(round(member.yes, 2)))
+        is_against = member.demand != "none" or member.yes < 0.5
+        motive = (min if is_against else max)(member.motives, key=lambda one: one.worth)
+        reason = (_objection if is_against else _support)(seen, reform, state, motive)
+        if not is_against:
+            stands[state] = Stand(translate("For", language), "check", "good", reason, figures)
+        elif member.yes < 0.5:
+            stands[state] = Stand(translate("Against", language), "x", "danger", reason, figures)
+        else:
+            stands[state] = Stand(translate("Doubtful", language), "circle-help", "bad", reason, figures)
+    return stands
+
+
+def _parties(seen: Summit, event: str) -> tuple[str, str, str]:
+    """Return the place of an announced crisis, its target and its attacker or ""."""
+    crisis = seen.game.scenario.events[event].crisis
+    assert crisis is not None
+    label = next(one.label for one in (*seen.entry.pool, *seen.entry.appeals) if one.event == event)
+    return seen.say(label), crisis.target, crisis.by or ""
+
+
+def _objection(seen: Summit, reform: Reform, state: str, motive: Motive) -> str:
+    language = seen.game.names.language
+    if motive.worth > -SLIGHT:
+        return translate("Sees no need for a change", language)
+    if motive.about in ("protection", "obligations"):
+        return translate(BURDENS[lever_of(reform)] if motive.about == "obligations" else "Would be less safe", language)
+    place, target, attacker = _parties(seen, motive.about)
+    if state in (attacker, target):
+        return translate(
+            "{place}: it is the attacker" if state == attacker else "{place}: it would get less help", language, place=place
+        )
+    return translate("{place}: wants more help sent" if reform.is_repeal else "{place}: wants to stay out", language, place=place)
+
+
+def _support(seen: Summit, reform: Reform, state: str, motive: Motive) -> str:
+    language = seen.game.names.language
+    if motive.worth < SLIGHT:
+        return translate("Has little to lose", language)
+    if motive.about in ("protection", "obligations"):
+        return translate("Would owe less" if motive.about == "obligations" else "Would be safer", language)
+    place, target, attacker = _parties(seen, motive.about)
+    if state in (attacker, target):
+        return translate(
+            "{place}: it is the attacker" if state == attacker else "{place}: it will need help", language, place=place
+        )
+    return translate("{place}: wants to stay out" if reform.is_repeal else "{place}: wants help sent", language, place=place)
+
+
+def _names(seen: Summit, states: Iterable[str]) -> str:
+    return states_words(seen.game.names, *map(seen.game.names.state, states))
+
+
+def _opposition(seen: Summit, reform: Reform) -> Effect:
+    language, odds = seen.game.names.language, percent(round(reform.passes, 2))
+    if not reform.opponents:
+        return Effect(translate("Nobody objects: {chance} to pass", language, chance=odds))
+    return Effect(translate("Unpaid: {chance} to pass", language, chance=odds), "second" if reform.passes >= 0.5 else "bad")
+
+
+def _price(seen: Summit, reform: Reform) -> Effect | None:
+    language, freed = seen.game.names.language, reform.at_home - seen.at_home()
+    if freed < 0:
+        return Effect(translate("Ties {token} to the alliance", language, token=seen.say(seen.tokens.one)), "bad", is_story=True)
+    if freed > 0:
+        return Effect(f"{seen.say(seen.tokens.title)}: {seen.at_home()} → {reform.at_home}", "good", is_story=True)
+    if lever_of(reform) == "votes" and not reform.is_repeal:
+        outvoted = "You can be outvoted into an ally's war" if reform.loses_veto else "You are more easily outvoted"
+        return Effect(translate(outvoted, language), "bad", is_story=True)
+    return None
+
+
+def reform_caption(seen: Summit, reform: Reform) -> Caption:
+    """Return a proposal with its forecast if it passes unpaid, its chance, its price, and in its note the opponents."""
+    stands, language = stands_on(seen, reform), seen.game.names.language
+    notes = [
+        f"{sentence_case(_names(seen, [state]))} ({state}): {stands[state].reason}. {demand_words(seen, reform, state)}."
+        for state in reform.opponents
+    ]
+    effects = tuple(filter(None, (_opposition(seen, reform), _price(seen, reform))))
+    caption = Caption(reform_title(seen, reform), ICONS[lever_of(reform)], effects, note=" ".join(notes))
+    after = seen.if_passed(reform.index)
+    caption = with_forecast(seen, caption, after)
+    return caption._replace(reading=forecast_reading(seen, after, translate("If it passes", language)))
+
+
+def proposal_brief(seen: Summit, reforms: Iterable[Reform]) -> Brief:
+    """Return the announced crisis, and the changes that the seat can propose."""
+    language = seen.game.names.language
+    captions = {move_id(reform): reform_caption(seen, reform) for reform in reforms}
+    captions[NOTHING] = Caption(translate("Propose nothing", language), "minus")
+    ask = translate("Which change to the charter do you propose?", language)
+    return announcement(seen)._replace(kicker=seen.title(), ask=ask, captions=captions, picture="hall")
+
+
+def _payment_caption(seen: Summit, reform: Reform, payment: Payment) -> Caption:
+    language, payees = seen.game.names.language, payment.payees
+    title = translate("Call the vote", language)
+    if payees:
+        is_all = len(payees) == len(reform.opponents) > 1
+        title = (
+            translate("Pay them all", language) if is_all else translate("Pay {states}", language, states=_names(seen, payees))
+        )
+    passing = odds_words(PASSING, payment.passes, language)
+    after = seen.if_passed(reform.index, payment.tokens)
+    kept = translate(
+        "{chance} to pass; then you keep {share}", language, chance=percent(round(payment.passes, 2)), share=points(after.kept)
+    )
+    effects = [Effect(kept, passing.tone)]
+    if payment.tokens:
+        change = f"{seen.say(seen.tokens.title)}: {reform.at_home} → {reform.at_home - payment.tokens}"
+        lasts = "{change}, for this act" if reform.is_repeal else "{change}, until a repeal"
+        effects.append(Effect(translate(lasts, language, change=change), "bad", is_story=True))
+    if owed := [state for state in payees if reform.members[state].demand == "vote"]:
+        text = translate("You promise your vote to {states}", language, states=_names(seen, owed))
+        effects.append(Effect(text, "bad", is_story=True))
+    caption = Caption(title, "handshake" if payees else "vote", tuple(effects))
+    return with_forecast(seen, caption, seen.expected(reform.index, payment))
+
+
+def payment_brief(seen: Summit, reform: Reform) -> Brief:
+    """Return the chosen step with its opponents, and the ways to win or risk its vote."""
+    game, language = seen.game, seen.game.names.language
+    captions = {f"summit:{option}": _payment_caption(seen, reform, payment) for option, payment in reform.payments.items()}
+    stands = {
+        state: stand._replace(reason=demand, figures=f"{stand.reason}. {stand.figures}")
+        if (demand := demand_words(seen, reform, state))
+        else stand
+        for state, stand in stands_on(seen, reform).items()
+    }
+    rule = rule_words(game.space, game.names, game.space.world.now["focus"].item(0), kinds.AMENDMENT, not reform.is_repeal)
+    text = translate("A member that you pay votes yes. You pay only if the motion passes.", language)
+    return Brief(
+        seen.title(), reform_title(seen, reform), text, translate("Do you pay for their votes?", language), captions, rule,
+        stands, (forecast_reading(seen, seen.prospect()),), picture="hall", about=str(seen.seat),
+    )  # fmt: skip

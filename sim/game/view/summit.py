@@ -1,0 +1,132 @@
+"""A campaign's summit: what each step would bring, who opposes it and why, and what their votes cost."""
+
+from functools import partial
+from typing import NamedTuple
+
+import numpy as np
+
+from sim.game.forecasting.act_rehearsals import Prospect, prospect_of
+from sim.game.view.campaign import Campaign
+from sim.game.view.subject import cached_until_change
+from sim.rules.engine import calendar_forecasts, campaign_forecasts
+from sim.rules.vocab import calendars
+from sim.rules.world.layout import Setting, World
+from sim.scenario.models.campaigns import PlateStepEntry
+
+PAYMENTS = (calendars.PAY_ALL, calendars.PAY_SOME, calendars.CALL_VOTE)
+
+
+class Motive(NamedTuple):
+    """One part of a member's judgement of a step, in logits.
+
+    Attributes:
+        about: `protection` or `obligations` for the treaty's lasting terms, or the event of a crisis that is announced.
+    """
+
+    about: str
+    worth: float
+
+
+class Member(NamedTuple):
+    """A member's chance of a yes, its demand (`calendars.DEMANDS`), and the parts of its judgement."""
+
+    yes: float
+    demand: str
+    motives: tuple[Motive, ...]
+
+
+class Payment(NamedTuple):
+    """Whom an answer pays, the tokens that this takes, and the chance that the motion then passes."""
+
+    payees: tuple[str, ...]
+    tokens: int
+    passes: float
+
+
+class Reform(NamedTuple):
+    """A step that can be adopted or repealed today.
+
+    Attributes:
+        index: Its place in the calendar's `plate_steps`.
+        at_home: The tokens at home if it passes unpaid.
+        loses_veto: Whether the seat could be outvoted on troops after it, and cannot be today.
+        payments: The lawful ones by option, the largest first.
+    """
+
+    index: int
+    plate: str
+    id: str
+    entry: PlateStepEntry
+    is_repeal: bool
+    at_home: int
+    loses_veto: bool
+    members: dict[str, Member]
+    payments: dict[str, Payment]
+
+    @property
+    def opponents(self) -> list[str]:
+        """The members that name a price, the firmest first."""
+        return sorted((state for state, one in self.members.items() if one.demand != "none"), key=lambda s: self.members[s].yes)
+
+    @property
+    def passes(self) -> float:
+        """The chance that it passes unpaid."""
+        return self.payments[calendars.SUMMITS[calendars.CALL_VOTE]].passes
+
+
+class Summit(Campaign):
+    """The summit that is open in a seat's campaign."""
+
+    @property
+    def tabled(self) -> int:
+        """The index of the step whose opponents can now be paid, or -1 while a step is to be chosen."""
+        return self._read("tabled")
+
+    def title(self) -> str:
+        """Return its name."""
+        return self.say(max((one for one in self.entry.summits if one.day <= self.game.today), key=lambda one: one.day).title)
+
+    @cached_until_change
+    def reform(self, index: int) -> Reform:
+        """Return a step with its politics. That needs no rehearsal."""
+        game, (plate, id, entry) = self.game, self.entry.plate_steps[index]
+        polled, before, after = (game.space.fork().world for _ in range(3))
+        _suppose(index, 0, after, game.setting)
+        legal, notes = campaign_forecasts.read_demands(polled, game.setting, index), polled.outcomes
+        members = {
+            state: Member(float(notes["assent"][at]), calendars.DEMANDS[notes["demand"][at]], self._motives(before, after, at))
+            for at, state in enumerate(game.names.states)
+            if calendar_forecasts.read_attendance(polled, at)
+        }
+        payments = {}
+        for option in (option for option in PAYMENTS if legal >> option & 1):
+            passes, tokens = campaign_forecasts.read_payment(polled, game.setting, index, option)
+            payees = tuple(game.names.states[at] for at in np.flatnonzero(notes["is_paid"]))
+            payments[calendars.SUMMITS[option]] = Payment(payees, int(tokens), float(passes))
+        loses_veto = campaign_forecasts.read_veto(before) and not campaign_forecasts.read_veto(after)
+        return Reform(index, plate, id, entry, index in self.in_force(), self.at_home(after), loses_veto, members, payments)
+
+    @cached_until_change
+    def if_passed(self, index: int, paid: int = 0) -> Prospect:
+        """Return the forecast if the motion on a step passes, and so many tokens are paid for it."""
+        return prospect_of(self.rehearsals().results(partial(_suppose, index, paid)))
+
+    def expected(self, index: int, payment: Payment) -> Prospect:
+        """Return the forecast before the vote. A motion that fails costs nothing."""
+        cases = zip(self.if_passed(index, payment.tokens), self.prospect(), strict=True)
+        return Prospect(*(failed + payment.passes * (passed - failed) for passed, failed in cases))
+
+    def _motives(self, before: World, after: World, member: int) -> tuple[Motive, ...]:
+        """Split a member's gain by telling it of one more known risk at a time."""
+        cases, gains = before.known_risks["legal_case"].copy(), []
+        events = [self.game.names.events[event] for event in before.known_risks["event"][cases > 0]]
+        for told in range(len(events) + 1):
+            before.known_risks["legal_case"] = after.known_risks["legal_case"] = cases * (np.arange(len(cases)) < told)
+            old, new = (campaign_forecasts.read_terms(world, self.game.setting, member) for world in (before, after))
+            gains.append((new[0] - old[0], old[1] - new[1]))
+        lasting = Motive("protection", gains[0][0]), Motive("obligations", gains[0][1])
+        return (*lasting, *map(Motive, events, np.diff(np.sum(gains, axis=1)).tolist()))
+
+
+def _suppose(step: int, paid: int, world: World, setting: Setting) -> None:
+    campaign_forecasts.suppose_reform(world, setting, step, paid)
