@@ -3,7 +3,7 @@
 calendar:
   state: KGZ
   opens: 2009-06-14
-  tokens: {title: "Battalions at home", one: "one battalion", count: 6, share: 0.14}
+  tokens: {title: "Battalions at home", one: "one battalion", count: 6, share: 0.15}
   plates:
     covers:
       title: "What is covered"

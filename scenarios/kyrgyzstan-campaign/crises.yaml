@@ -278,7 +278,7 @@ events:
     crisis:
       kind: unrest
       target: BLR
-      aim: land
+      aim: power
       intensity: 0.6
       external: 0.2
       clarity: 0.5
@@ -289,7 +289,7 @@ events:
       holders: 3000
       places:
         hrodna: {kind: city, name: Hrodna, at: [23.83, 53.68], worth: 0.4, cover: 1.2, status: held}
-        minsk: {kind: city, name: Minsk, at: [27.56, 53.9], worth: 0.6, cover: 2.6, behind: hrodna, status: held}
+        minsk: {kind: capital, name: Minsk, at: [27.56, 53.9], worth: 0.6, cover: 2.6, status: held}
     source: "the protests of August 2020; the appeal is invented"
 
   bishkek_2020:

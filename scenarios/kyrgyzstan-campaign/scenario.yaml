@@ -28,10 +28,10 @@ bookmarks:
     generic_cards: false
     seats:
       KGZ:
-        summary: "Three acts, each with two summits, two appeals and a crisis."
+        summary: "Three acts end in three crises. Most of them are invented."
         goals:
           kept:
-            title: "What you keep"
+            title: "Keep your land in three crises"
             text: "The mean of three crises, less five points for each ally lost."
             score: "security(KGZ) / 100"
             at: 2022-12-31

@@ -8,6 +8,7 @@ from sim.game.turns.calendar_facts import outcome_facts
 from sim.game.turns.questions import Description
 from sim.game.turns.situation import describe_outcomes, goal_facts, state_name
 from sim.game.view.calendar import Calendar
+from sim.game.view.campaign import Campaign
 from sim.game.view.situation import Situation, describe_story, localise
 from sim.utils.language.messages import Message, translatable
 from sim.utils.language.translation import translate, translate_message
@@ -55,6 +56,17 @@ APPEAL_RULES = translatable((
     "A visit does one thing: rest or recall the brigade, pledge it to the next appellant, or pay an ally's ask. Your rival "
     "costs you one ally's goodwill, unless you go there.",
 ))  # fmt: skip
+CAMPAIGN_RULES = translatable((
+    "Each act announces a crisis. Your score, from 0 to 100, is the mean security that these crises leave, less a price for each "
+    "ally that has left.",
+    "At a summit you may propose one change to the charter, and pay its opponents with a token or with your vote at their "
+    "appeal. The charter carries over from act to act, and binds you too.",
+    "A token that is lent, or tied to the alliance, is missing from your defenders. Lent tokens return when the act ends.",
+))  # fmt: skip
+ON_CAMPAIGN_NUMBERS = Message(
+    '"You keep" is the security to expect if the crisis came today. A proposal shows it if the motion passes unpaid, and a '
+    "payment or a ballot before the vote."
+)
 ON_APPEAL_NUMBERS = Message(
     '"Help for you" is the chance that allies would come if your crisis came today, and "allied men" how many. A move shows '
     "them before and after it, with your rival's move and without the losses of a fight."
@@ -95,12 +107,14 @@ def briefing(game: Game, seat: str, numbers: bool) -> str:
         lines.append(translate("Other players govern {states}; the computer governs the rest.", language, states=others))
     else:
         lines.append(translate("The computer governs all other states.", language))
-    rules, on_numbers = RULES, ON_NUMBERS
-    if (calendar := Calendar(game, seat)).exists and calendar.entry.appeals:
+    rules, on_numbers, is_campaign = RULES, ON_NUMBERS, Campaign(game, seat).exists
+    if is_campaign:
+        rules, on_numbers = (RULES[0], *CAMPAIGN_RULES), (ON_CAMPAIGN_NUMBERS,)
+    elif (calendar := Calendar(game, seat)).exists and calendar.entry.appeals:
         rules, on_numbers = (RULES[0], CALENDAR_RULES[0], *APPEAL_RULES, CALENDAR_RULES[-1]), (ON_APPEAL_NUMBERS,)
     elif calendar.exists:
         rules, on_numbers = (RULES[0], *CALENDAR_RULES), (ON_CALENDAR_NUMBERS,)
-    lines += [translate(rule, language) for rule in (*rules, PLAN_RULE, *(on_numbers if numbers else ()))]
+    lines += [translate(rule, language) for rule in (*rules, *[PLAN_RULE] * (not is_campaign), *(on_numbers if numbers else ()))]
     return "\n".join(filter(None, lines))
 
 

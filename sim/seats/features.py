@@ -17,6 +17,7 @@ from sim.game.turns.kinds.vote import motion_numbers
 from sim.game.turns.questions import DECISION, PLAN, VOTE, Facts, Move, Question
 from sim.game.turns.table import Table
 from sim.game.view.appeals import calendar_of
+from sim.game.view.campaign import Campaign
 from sim.game.view.council import Council
 from sim.game.view.situation import Situation, gauges_of
 from sim.rules.vocab import kinds
@@ -132,6 +133,9 @@ def seat_features(game: Game, seat: str) -> Features:
 
 
 def _calendar_features(game: Game, seat: str) -> Features:
+    if (campaign := Campaign(game, seat)).exists:
+        steps, missing = game.setting.calendar_steps["day"], campaign.tokens.count - campaign.at_home()
+        return {"steps_left": float((steps >= game.day).mean()), "defenders_missing": missing * campaign.tokens.share}
     if not (calendar := calendar_of(game, seat)).exists:
         return {}
     facts, left = calendar_facts(calendar), [not step.is_past for step in calendar.steps()]

@@ -1,9 +1,11 @@
 """Programs that play a campaign of reforms at a `Table`. Each differs from Reader in one habit."""
 
+from functools import cache
 from typing import NamedTuple
 
 from sim.game.forecasting.act_rehearsals import prospect_of
 from sim.game.review.charter_replay import replay_last_crisis
+from sim.game.turns.baselines import judgement
 from sim.game.turns.table import Table
 from sim.game.view.summit import Summit
 from sim.rules.engine import calendar_forecasts, campaign_forecasts
@@ -27,7 +29,7 @@ def is_payment(table):
 
 def reader(table):
     """Take the best preview. A proposal must beat proposing nothing."""
-    return max(reversed(table.question.answers[1:]), key=lambda move: move.facts["outlook"]["score"]).id
+    return judgement(table).id
 
 
 def never(table):
@@ -83,41 +85,51 @@ def blind(proposals, otherwise=reader):
 
 
 def planner(table):
-    """Add the forecast of the next act's crisis once it is announced, and count each promise as a lent token."""
-    seen, question = summit_of(table), table.question
-    later, owed = seen.next_crisis(), sum(appeal.is_promised for appeal in seen.coming_appeals())
-    if question.kind != "vote" and not (is_proposal(table) or is_payment(table)):
+    """Count each promise as a lent token, and look one summit further: in this act, or in the next once that is announced."""
+    seen = summit_of(table)
+    if not (is_proposal(table) or is_payment(table)):
         return reader(table)
+    later, owed, me = (
+        seen.next_crisis(),
+        sum(appeal.is_promised for appeal in seen.coming_appeals()),
+        seen.game.names.state(seen.seat),
+    )
+    announced, is_last_summit = seen.entry.pool.index(seen.crisis), table.question.day >= seen.entry.summits[-1].day
+    needs = seen.game.setting.step_definitions["needs"].tolist()
 
-    def worth(change=lambda world, setting: None, promises=0):
-        def now(world, setting):
-            change(world, setting)
-            world.outcomes["tokens_lent"][world.calendar["state"][0]] += owed + promises
+    count = seen.tokens.count
 
-        def next_act(world, setting):
-            change(world, setting)
-            world.outcomes["tokens_lent"], world.calendar["announced"] = 0, seen.entry.pool.index(later)
+    def tied(charter):
+        return sum(seen.entry.plate_steps[step][2].ties for step in charter)
 
-        return sum(prospect_of(seen.rehearsals().results(one)).kept for one in ((now, next_act) if later else (now,)))
+    @cache
+    def kept(charter, lent, crisis):
+        def change(world, setting):
+            for step in (*sorted(seen.in_force() - charter, reverse=True), *sorted(charter - seen.in_force())):
+                campaign_forecasts.suppose_reform(world, setting, step, 0)
+            world.outcomes["tokens"][me], world.calendar["announced"] = max(0, count - tied(charter) - lent), crisis
 
-    def after_payment(reform, payment):
-        promises = len(payment.payees) - payment.tokens
-        passed = worth(lambda world, setting: campaign_forecasts.suppose_reform(world, setting, reform.index, payment.tokens), promises)
-        return payment.passes * (passed - today)
+        return prospect_of(seen.rehearsals().results(change)).kept
 
-    if question.kind == "vote":
-        return reader(table)
-    today = worth()
+    def worth(charter, more):
+        lent = count - tied(seen.in_force()) - seen.at_home() + owed + more
+        now, near = kept(charter, lent, announced), (charter, *(charter ^ {step} for step in range(len(needs))))
+        lawful = (one for one in near if all(needs[step] < 0 or needs[step] in one for step in one))
+        if later is not None:
+            return now + max(kept(one, 0, seen.entry.pool.index(later)) for one in lawful)
+        return now if is_last_summit else 0.5 * (now + max(kept(one, lent, announced) for one in lawful))
+
+    def gains_by_payment(index):
+        charter, today = seen.in_force() ^ {index}, worth(seen.in_force(), 0)
+        payments = seen.reform(index).payments.items() if worth(charter, 0) > today else ()
+        return {option: one.passes * (worth(charter, len(one.payees)) - today) for option, one in payments} or {"call_vote": -1.0}
+
     if is_payment(table):
-        reform = seen.reform(seen.tabled)
-        return "summit:" + max(reform.payments, key=lambda option: after_payment(reform, reform.payments[option]))
-    gains = {NOTHING: 0.0}
-    for move in question.answers[1:-1]:
-        reform = seen.reform(calendars.SUMMITS.index(move.option) - 1)
-        gains[move.id] = after_payment(reform, reform.payments["call_vote"])
-        if gains[move.id] > 0.0:
-            gains[move.id] = max(after_payment(reform, payment) for payment in reform.payments.values())
-    return max(gains, key=gains.__getitem__)
+        gains = gains_by_payment(seen.tabled)
+        return f"summit:{max(gains, key=gains.__getitem__)}"
+    steps = table.question.answers[1:-1]
+    gains = {move.id: max(gains_by_payment(calendars.SUMMITS.index(move.option) - 1).values()) for move in steps}
+    return max((NOTHING, *gains), key=lambda id: gains.get(id, 0.0))
 
 
 PLAYERS = {one.__name__: one for one in (reader, never, deepest, misled, always_pays, never_pays, planner)}

@@ -55,15 +55,24 @@ def origin_words(is_recorded: bool, language: str) -> str:
     return translate("Based on a real crisis, but resized." if is_recorded else "This crisis is invented.", language)
 
 
+def act_words(seen: Campaign, act: int) -> str:
+    """Return the name of an act, which is counted from 0."""
+    return translate("Act {n} of {all}", seen.game.names.language, n=act + 1, all=len(seen.entry.acts))
+
+
+def at_home(seen: Campaign, brief: Brief) -> Brief:
+    """Return a brief with the forecast, on the map of the seat's state with the place at stake."""
+    place = seen.place_of(seen.crisis)
+    threatened = None if place is None else (seen.say(seen.crisis.label), place)
+    return brief._replace(readings=(forecast_reading(seen, seen.prospect()),), about=str(seen.seat), threatened=threatened)
+
+
 def announcement(seen: Campaign) -> Brief:
     """Return the crisis of the present act, and that of the next if it is known."""
     language, crisis, later = seen.game.names.language, seen.crisis, seen.next_crisis()
-    kicker = translate("Act {n} of {all}", language, n=seen.act + 1, all=len(seen.entry.acts))
     lines = () if later is None else (("hourglass", translate("Next act: {crisis}", language, crisis=seen.say(later.title))),)
-    return Brief(
-        kicker, seen.say(crisis.title), seen.say(crisis.text), "", {}, origin_words(crisis.recorded, language),
-        readings=(forecast_reading(seen, seen.prospect()),), lines=lines, about=str(seen.seat),
-    )  # fmt: skip
+    brief = Brief(act_words(seen, seen.act), seen.say(crisis.title), seen.say(crisis.text), "", {}, lines=lines)
+    return at_home(seen, brief._replace(note=origin_words(crisis.recorded, language)))
 
 
 def loan_brief(seen: Campaign, council: Council, motion: int) -> Brief:
@@ -96,6 +105,8 @@ def _ballot_effects(seen: Campaign, appeal: Appeal, option: str) -> Iterator[Eff
     if ballot.lent and ballot.passes > 0.0:
         lends = "If troops go, you lend {token}" if option == "yes" else "If troops go, you must still lend {token}"
         yield Effect(translate(lends, language, token=token), "bad", is_story=True)
+    elif option == "yes" and not seen.at_home():
+        yield Effect(translate("You have nothing left to send", language), "bad", is_story=True)
     if appeal.is_promised and option != "yes":
         yield Effect(translate("You break your promise", language), "danger", appeal.host, is_story=True)
     elif appeal.objector and option != "abstain":
@@ -109,31 +120,35 @@ def story_brief(seen: Campaign, decision: OpenDecision, plain: Brief) -> Brief:
     """Return one of the scenario's own choices, with each option's story and its forecast."""
     language, captions = seen.game.names.language, {}
     for id, caption in plain.captions.items():
-        at_home, after = seen.after_choice(decision, option_index(id.removeprefix("choose:")))
+        tokens, after = seen.after_choice(decision, option_index(id.removeprefix("choose:")))
         effects = [effect for effect in caption.effects if effect.is_story]
-        if at_home != seen.at_home():
-            text = f"{seen.say(seen.tokens.title)}: {seen.at_home()} → {at_home}"
-            effects.append(Effect(text, "good" if at_home > seen.at_home() else "bad", is_story=True))
+        if tokens != seen.at_home():
+            text = f"{seen.say(seen.tokens.title)}: {seen.at_home()} → {tokens}"
+            effects.append(Effect(text, "good" if tokens > seen.at_home() else "bad", is_story=True))
         captions[id] = with_forecast(seen, caption._replace(effects=tuple(effects)), after)
-    readings = (forecast_reading(seen, seen.prospect()),)
-    return plain._replace(kicker=translate("At home", language), captions=captions, readings=readings, about=str(seen.seat))
+    return at_home(seen, plain._replace(kicker=translate("At home", language), captions=captions))
 
 
 def situation_words(seen: Campaign) -> str:
     """Return the act, the tokens, the charter and the results so far, as plain text."""
-    language, entry, in_force = seen.game.names.language, seen.entry, seen.in_force()
-    parts = [translate("Act {n} of {all}", language, n=seen.act + 1, all=len(entry.acts)), seen.say(seen.crisis.title)]
+    entry, in_force = seen.entry, seen.in_force()
+    parts = [act_words(seen, seen.act), seen.say(seen.crisis.title)]
     parts.append(f"{seen.say(seen.tokens.title)}: {seen.at_home()}/{seen.tokens.count}")
     parts += [f"{seen.say(plate.title)}: {', '.join(plate_words(seen, id, in_force))}" for id, plate in entry.plates.items()]
     parts += [kept_words(seen, seen.say(one.crisis.label), one.kept) for one in seen.results()]
     return ". ".join(parts) + "."
 
 
+def holds_plain(seen: Campaign, plate: str, in_force: frozenset[int]) -> bool:
+    """Return whether a plate's first law holds with some steps. Steps that only cover more cases leave it in force."""
+    steps = (step for index, (owner, _, step) in enumerate(seen.entry.plate_steps) if owner == plate and index in in_force)
+    return all(step.set.model_fields_set == {"in_case_of"} for step in steps)
+
+
 def plate_words(seen: Campaign, plate: str, in_force: frozenset[int]) -> list[str]:
-    """Return the labels of the law that a plate has with some steps: all that hold, or the highest of a ladder."""
-    entry, steps = seen.entry.plates[plate], enumerate(seen.entry.plate_steps)
-    labels = [entry.plain, *(step.label for index, (owner, _, step) in steps if owner == plate and index in in_force)]
-    return [*map(seen.say, labels if entry.any_order else labels[-1:])]
+    """Return the labels of the law that a plate has with some steps."""
+    labels = [step.label for index, (owner, _, step) in enumerate(seen.entry.plate_steps) if owner == plate and index in in_force]
+    return [*map(seen.say, [seen.entry.plates[plate].plain] * holds_plain(seen, plate, in_force) + labels)]
 
 
 def kept_words(seen: Campaign, place: str, kept: float) -> str:

@@ -23,13 +23,14 @@ class Effect(NamedTuple):
 
 
 class Stand(NamedTuple):
-    """Where a member stands, with its one reason and the `figures` behind both."""
+    """Where a member stands, with its one reason the `figures` behind both, and what it wants for its vote."""
 
     label: str
     icon: str
     tone: Tone
     reason: str = ""
     figures: str = ""
+    demand: str = ""
 
 
 class Reading(NamedTuple):
@@ -96,6 +97,7 @@ class Brief(NamedTuple):
         ways: The journeys that are in view whatever the answer.
         picture: The name of its illustration, if not that of its crisis, card or council.
         about: The id of the state that the map shows, if it has no crisis or card; "" for the whole alliance.
+        threatened: The name, longitude and latitude of a place in that state which the map marks.
         quote: What the speaker of its card says, which is shown if there is room.
         if_left: What happens to its card if the player passes.
     """
@@ -118,3 +120,4 @@ class Brief(NamedTuple):
     about: str = ""
     quote: str = ""
     if_left: tuple[Effect, ...] = ()
+    threatened: tuple[str, tuple[float, float]] | None = None

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable
 
-from sim.game.briefs.campaigns import announcement, forecast_reading, points, with_forecast
+from sim.game.briefs.campaigns import announcement, at_home, change_effect, forecast_reading, points, with_forecast
 from sim.game.briefs.records import Brief, Caption, Effect, Stand
-from sim.game.briefs.wording import PASSING, odds_words, rule_words, states_words
+from sim.game.briefs.wording import rule_words, states_words
 from sim.game.view.summit import Motive, Payment, Reform, Summit
 from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
@@ -39,7 +39,7 @@ def reform_title(seen: Summit, reform: Reform) -> str:
     return seen.say(reform.entry.title)
 
 
-def demand_words(seen: Summit, reform: Reform, state: str) -> str:
+def _demand_words(seen: Summit, reform: Reform, state: str) -> str:
     """Return what a member wants for its yes, or ""."""
     demand, language = reform.members[state].demand, seen.game.names.language
     if demand == "vote":
@@ -55,12 +55,13 @@ def stands_on(seen: Summit, reform: Reform) -> dict[str, Stand]:
         is_against = member.demand != "none" or member.yes < 0.5
         motive = (min if is_against else max)(member.motives, key=lambda one: one.worth)
         reason = (_objection if is_against else _support)(seen, reform, state, motive)
+        demand = _demand_words(seen, reform, state)
         if not is_against:
             stands[state] = Stand(translate("For", language), "check", "good", reason, figures)
         elif member.yes < 0.5:
-            stands[state] = Stand(translate("Against", language), "x", "danger", reason, figures)
+            stands[state] = Stand(translate("Against", language), "x", "danger", reason, figures, demand)
         else:
-            stands[state] = Stand(translate("Doubtful", language), "circle-help", "bad", reason, figures)
+            stands[state] = Stand(translate("Doubtful", language), "circle-help", "bad", reason, figures, demand)
     return stands
 
 
@@ -127,7 +128,7 @@ def reform_caption(seen: Summit, reform: Reform) -> Caption:
     """Return a proposal with its forecast if it passes unpaid, its chance, its price, and in its note the opponents."""
     stands, language = stands_on(seen, reform), seen.game.names.language
     notes = [
-        f"{sentence_case(_names(seen, [state]))} ({state}): {stands[state].reason}. {demand_words(seen, reform, state)}."
+        f"{sentence_case(_names(seen, [state]))} ({state}): {stands[state].reason}. {stands[state].demand}."
         for state in reform.opponents
     ]
     effects = tuple(filter(None, (_opposition(seen, reform), _price(seen, reform))))
@@ -154,36 +155,32 @@ def _payment_caption(seen: Summit, reform: Reform, payment: Payment) -> Caption:
         title = (
             translate("Pay them all", language) if is_all else translate("Pay {states}", language, states=_names(seen, payees))
         )
-    passing = odds_words(PASSING, payment.passes, language)
-    after = seen.if_passed(reform.index, payment.tokens)
-    kept = translate(
-        "{chance} to pass; then you keep {share}", language, chance=percent(round(payment.passes, 2)), share=points(after.kept)
-    )
-    effects = [Effect(kept, passing.tone)]
+    effects = []
     if payment.tokens:
         change = f"{seen.say(seen.tokens.title)}: {reform.at_home} → {reform.at_home - payment.tokens}"
-        lasts = "{change}, for this act" if reform.is_repeal else "{change}, until a repeal"
-        effects.append(Effect(translate(lasts, language, change=change), "bad", is_story=True))
+        effects.append(Effect(translate("{change}, for this act", language, change=change), "bad", is_story=True))
     if owed := [state for state in payees if reform.members[state].demand == "vote"]:
         text = translate("You promise your vote to {states}", language, states=_names(seen, owed))
         effects.append(Effect(text, "bad", is_story=True))
-    caption = Caption(title, "handshake" if payees else "vote", tuple(effects))
-    return with_forecast(seen, caption, seen.expected(reform.index, payment))
+    odds, expected = percent(round(payment.passes, 2)), seen.expected(reform.index, payment)
+    change, after = change_effect(seen, expected), seen.if_passed(reform.index, payment.tokens)
+    first = change._replace(text=translate("{chance} to pass. {change}", language, chance=odds, change=change.text))
+    return Caption(
+        title, "handshake" if payees else "vote", (first, *effects),
+        reading=forecast_reading(seen, after, translate("If it passes", language)),
+        note=translate("If it passes, you keep {share}.", language, share=points(after.kept)),
+    )  # fmt: skip
 
 
 def payment_brief(seen: Summit, reform: Reform) -> Brief:
     """Return the chosen step with its opponents, and the ways to win or risk its vote."""
     game, language = seen.game, seen.game.names.language
     captions = {f"summit:{option}": _payment_caption(seen, reform, payment) for option, payment in reform.payments.items()}
-    stands = {
-        state: stand._replace(reason=demand, figures=f"{stand.reason}. {stand.figures}")
-        if (demand := demand_words(seen, reform, state))
-        else stand
+    stands = {  # the first screen has given the reasons, and the answers need the room
+        state: stand._replace(reason="", figures=f"{stand.reason}. {stand.figures}")
         for state, stand in stands_on(seen, reform).items()
     }
     rule = rule_words(game.space, game.names, game.space.world.now["focus"].item(0), kinds.AMENDMENT, not reform.is_repeal)
     text = translate("A member that you pay votes yes. You pay only if the motion passes.", language)
-    return Brief(
-        seen.title(), reform_title(seen, reform), text, translate("Do you pay for their votes?", language), captions, rule,
-        stands, (forecast_reading(seen, seen.prospect()),), picture="hall", about=str(seen.seat),
-    )  # fmt: skip
+    ask = translate("Do you pay for their votes?", language)
+    return at_home(seen, Brief(seen.title(), reform_title(seen, reform), text, ask, captions, rule, stands, picture="hall"))

@@ -55,7 +55,7 @@ def judgement(table: Table, bargains: bool = True) -> Move:
     """
     question = open_question(table)
     if Campaign(table.game, question.seat).exists:
-        return max(question.answers[1:], key=lambda move: move.facts["outlook"]["score"])
+        return max(question.answers[:0:-1], key=lambda move: move.facts["outlook"]["score"])  # in a tie, it changes nothing
     calendar = calendar_of(table.game, question.seat)
     stage = calendar.stage if calendar.exists else ""
     if is_calendar_question(table):

@@ -61,4 +61,4 @@ def _reading(reading: Reading) -> str:
 def _stands(stands: Mapping[str, Stand], names: Names) -> Iterator[tuple[str, bool]]:
     for state, stand in stands.items():
         name = sentence_case(names.text("states", names.state(state)))
-        yield f"* {name} ({state}): {sentences(stand.label, stand.reason, stand.figures)}", True
+        yield f"* {name} ({state}): {sentences(stand.label, stand.reason, stand.demand, stand.figures)}", True

@@ -100,7 +100,7 @@ class Preview(NamedTuple):
 def calendar_of(game: Game, seat: str | None) -> Calendar:
     """Return a seat's view of the scenario's calendar, which is an `Appeals` if its acts have appeals."""
     entry = game.scenario.calendar
-    return (Appeals if entry is not None and entry.appeals else Calendar)(game, seat)
+    return (Appeals if entry is not None and entry.appeals and not entry.plates else Calendar)(game, seat)
 
 
 def is_position(game: Game, decision: OpenDecision) -> bool:

@@ -93,10 +93,10 @@ class Step(NamedTuple):
 
 
 class Chapter(NamedTuple):
-    """An ally's appeal, a visit, a summit or the seat's own crisis, on the course of a calendar of appeals or of an act."""
+    """An ally's appeal, a visit, a summit, the seat's own crisis or an act's result, on the course of a calendar."""
 
     label: str
-    kind: Literal["appeal", "visit", "summit", "crisis"]
+    kind: Literal["appeal", "visit", "summit", "crisis", "result"]
     day: date
 
 

@@ -16,7 +16,7 @@ from sim.rules.vocab import calendars, kinds
 from sim.rules.world.layout import Setting, World
 from sim.scenario.models.calendars import AppealEntry, CalendarEntry
 from sim.scenario.models.campaigns import PoolCrisis, TokensEntry
-from sim.utils.language.translation import translate
+from sim.utils.language.translation import ENGLISH, translate
 
 
 class ActResult(NamedTuple):
@@ -61,6 +61,11 @@ class Campaign(Subject):
         return calendars.STAGES[self._read("stage")]
 
     @property
+    def is_complete(self) -> bool:
+        """Whether its last crisis is over. It closes earlier if the state ceases to exist."""
+        return self.stage == "closed" and self.act == len(self.entry.acts) - 1 and self.serial_of(self.crisis) > 0
+
+    @property
     def entry(self) -> CalendarEntry:
         """The calendar as the scenario writes it."""
         assert self.game.scenario.calendar is not None
@@ -92,6 +97,13 @@ class Campaign(Subject):
         assert day is not None
         return day
 
+    def place_of(self, crisis: PoolCrisis) -> tuple[float, float] | None:
+        """Return the longitude and latitude of the place at stake: the one that the crisis's label names, or else its last."""
+        written = self.game.scenario.events[crisis.event].crisis
+        places = [place for place in written.places.values() if place.at] if written else []
+        named = [place for place in places if place.name and place.name.get(ENGLISH) == crisis.label.get(ENGLISH)]
+        return next(((place.at[0], place.at[1]) for place in (*named, *reversed(places)) if place.at), None)
+
     def serial_of(self, crisis: PoolCrisis) -> int:
         """Return the serial of a crisis of a pool, or 0 before it has begun."""
         return self.game.space.world.events["crisis"].item(self.game.names.event(crisis.event))
@@ -103,7 +115,7 @@ class Campaign(Subject):
 
     def results(self) -> list[ActResult]:
         """Return the acts that are over."""
-        over = self.game.space.world.acts[: self.act + (self.stage == "closed")]
+        over = self.game.space.world.acts[: self.act + self.is_complete]
         crises = (self.entry.pool[drawn] for drawn in over["crisis"].tolist())
         return [
             ActResult(crisis, self.serial_of(crisis), self.day_of(crisis.event), kept)
@@ -117,21 +129,22 @@ class Campaign(Subject):
 
     def at_home(self, world: World | None = None) -> int:
         """Return the tokens at home, today or in another world state."""
-        return campaign_forecasts.read_tokens(self.game.space.world if world is None else world, self.game.setting)
+        return int((self.game.space.world if world is None else world).outcomes["tokens"][self._read("state")])
 
     def in_force(self) -> frozenset[int]:
         """Return the indices of the `plate_steps` that the charter has."""
         return frozenset(self.game.space.world.plate_steps["in_force"].nonzero()[0].tolist())
 
-    def course(self) -> list[Chapter]:
-        """Return the steps of the present act, and its crisis."""
+    def course(self, act: int) -> tuple[Chapter, ...]:
+        """Return the steps of an act that has begun, and its crisis."""
         language, course = self.game.names.language, []
-        for step in self.entry.acts[self.act].steps:
+        for step in self.entry.acts[act].steps:
             if step.summit is not None:
                 course.append(Chapter(translate("Summit", language), "summit", step.summit.day))
             elif step.appeal is not None:
                 course.append(Chapter(self.say(step.appeal.label), "appeal", self.day_of(step.appeal.event)))
-        return [*course, Chapter(self.say(self.crisis.label), "crisis", self.day_of(self.crisis.event))]
+        crisis = self.entry.pool[self.game.space.world.acts["crisis"][act]]
+        return (*course, Chapter(self.say(crisis.label), "crisis", self.day_of(crisis.event)))
 
     def appeal(self, number: int | None = None) -> Appeal:
         """Return one of the calendar's appeals, by default the open one."""
@@ -145,6 +158,11 @@ class Campaign(Subject):
         own = [step.appeal for step in self.entry.acts[self.act].steps]
         appeals = (self.appeal(number) for number, entry in enumerate(self.entry.appeals) if entry in own)
         return [appeal for appeal in appeals if appeal.day >= self.game.today]
+
+    def bound_to(self) -> list[Appeal]:
+        """Return the appeals for which the seat had to lend a token without having voted yes."""
+        rows = self.game.space.world.chapters
+        return [*map(self.appeal, ((rows["sent"] > 0.0) & (rows["choice"] != kinds.YES)).nonzero()[0].tolist())]
 
     @cached_until_change
     def rehearsals(self) -> ActRehearsals:

@@ -3,13 +3,13 @@
 from sim.rules.calendars.outlook import imagine_scripted, is_ally
 from sim.rules.calendars.plates import note_first_charter
 from sim.rules.calendars.pledges import DRAW_CRISIS
+from sim.rules.calendars.tokens import return_tokens
 from sim.rules.compiler import rule
 from sim.rules.living_history.deterrence import forget_attack
 from sim.rules.vocab import calendars, kinds
 from sim.rules.world.calendars import announced_event, appeal_to_come
-from sim.rules.world.chronicle import log_event
+from sim.rules.world.chronicle import log_event, schedule_wakeup
 from sim.rules.world.crises.cases import case_of
-from sim.rules.world.forces import order_home
 from sim.rules.world.rng import L_CALENDAR, derive_key, random_uniform
 from sim.rules.world.row_types import SettingRows, WorldRows
 
@@ -64,7 +64,7 @@ def begin_act(world: WorldRows, setting: SettingRows, act: int) -> None:
     calendar = world.calendar[0]
     draw_crisis(world, setting, act)
     calendar.act, calendar.announced = act, world.acts[act].crisis
-    world.outcomes[calendar.state].tokens_lent = 0.0
+    return_tokens(world, setting)
     note_known_risks(world, setting)
 
 
@@ -107,12 +107,12 @@ def campaign_score(world: WorldRows, setting: SettingRows, acts: int) -> float:
 
 @rule
 def send_forces_home(world: WorldRows, crisis: int) -> None:
-    """End the mandate of the forces in the crisis with this serial, so that they are free for the next."""
+    """Let the forces in the crisis with this serial leave the day after tomorrow, so that they are free for the next."""
     for force in range(world.now[0].deployments_used):
         deployment = world.deployments[force]
         if deployment.serial > 0 and deployment.crisis == crisis:
-            if deployment.stage == kinds.MOVING or deployment.stage == kinds.IN_PLACE:
-                order_home(world, force)
+            deployment.leaves = min(deployment.leaves, world.now[0].day + 2)
+            schedule_wakeup(world, world.now[0].day + 2)
 
 
 @rule

@@ -8,7 +8,7 @@ from sim.rules.calendars.acts import note_known_risks, send_forces_home
 from sim.rules.calendars.brigade import begin_tour, end_tour, favour_of_brigade, wear_brigade
 from sim.rules.calendars.outlook import is_ally
 from sim.rules.calendars.pledges import DRAW_TERMS, shift_outcomes
-from sim.rules.calendars.tokens import lend_token, tokens_at_home
+from sim.rules.calendars.tokens import add_tokens, tokens_at_home
 from sim.rules.charter.charter_12_decisions import note_bars
 from sim.rules.compiler import rule
 from sim.rules.fights.losses import KILLED
@@ -135,10 +135,10 @@ def send_brigade(world: WorldRows, setting: SettingRows) -> None:
 
 
 @rule
-def lends_token(world: WorldRows, setting: SettingRows, choice: int) -> bool:
-    """Return True if a campaign's state joins a force that is voted: after a yes, or because the charter binds all."""
+def lends_token(world: WorldRows, choice: int) -> bool:
+    """Return True if the state has a token for a force, and sends it: after a yes, or if the charter binds all."""
     is_bound = world.procedures[world.now[0].focus, kinds.USE_OF_FORCE].limited_format == 0
-    return (choice == kinds.YES or is_bound) and tokens_at_home(world, setting) > 0
+    return (choice == kinds.YES or is_bound) and tokens_at_home(world) > 0
 
 
 @rule
@@ -150,12 +150,12 @@ def answer_request(world: WorldRows, setting: SettingRows, question: int) -> Non
         return
     may_refuse = decision.legal & 1 == 1
     if has_plates(setting):
-        is_lent = chapter.sent == 0.0 and lends_token(world, setting, chapter.choice)
-        decision.option, decision.chosen_by = 1 if is_lent or not may_refuse else 0, kinds.BY_POLICY
+        is_lent = chapter.sent == 0.0 and lends_token(world, chapter.choice)
+        decision.option, decision.chosen_by = 1 if is_lent else 0, kinds.BY_POLICY
         decision.probability = float(decision.option)
         if is_lent:
             chapter.sent = decision.value
-            lend_token(world, setting)
+            add_tokens(world, -1)
         return
     decision.option = 0 if may_refuse and (chapter.choice != kinds.YES or chapter.sent > 0.0) else 1
     decision.chosen_by, decision.probability = kinds.BY_POLICY, float(decision.option)
@@ -270,11 +270,11 @@ def review_chapter(world: WorldRows, setting: SettingRows) -> None:
 @rule
 def suppose_position(world: WorldRows, setting: SettingRows, choice: int, is_granted: bool) -> None:
     """Play the open chapter to its end without the council and the fight: nobody falls, and the appellant holds its ground."""
-    is_sent = is_granted and (lends_token(world, setting, choice) if has_plates(setting) else choice == kinds.YES)
+    is_sent = is_granted and (lends_token(world, choice) if has_plates(setting) else choice == kinds.YES)
     take_position(world, setting, choice)
     foresee_thanks(world, setting, choice, is_sent)
     if is_sent and has_plates(setting):
-        lend_token(world, setting)
+        add_tokens(world, -1)
     elif is_sent:
         send_brigade(world, setting)
     close_chapter(world, setting, 0.0)

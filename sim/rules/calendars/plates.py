@@ -1,6 +1,6 @@
 """A campaign's plates. Each step of a plate is a set of charter clauses, which a summit can adopt or repeal."""
 
-from sim.rules.calendars.tokens import tokens_at_home, tokens_held_by
+from sim.rules.calendars.tokens import add_tokens, tokens_at_home
 from sim.rules.compiler import rule
 from sim.rules.world.law import set_clause, value_of_clause
 from sim.rules.world.row_types import SettingRows, WorldRows
@@ -33,9 +33,7 @@ def value_after(world: WorldRows, setting: SettingRows, step: int, index: int) -
 @rule
 def tokens_after(world: WorldRows, setting: SettingRows, step: int) -> int:
     """Return the tokens at home once a step is adopted or repealed, before any payment. Negative if they do not suffice."""
-    if world.plate_steps[step].in_force == 1:
-        return tokens_at_home(world, setting) + tokens_held_by(world, setting, step)
-    return tokens_at_home(world, setting) - setting.step_definitions[step].ties
+    return tokens_at_home(world) + (2 * world.plate_steps[step].in_force - 1) * setting.step_definitions[step].ties
 
 
 @rule
@@ -67,12 +65,10 @@ def draft_motion(world: WorldRows, setting: SettingRows, motion: int, step: int)
 
 
 @rule
-def enter_step(world: WorldRows, step: int, paid: int) -> None:
-    """Note that a step was adopted or repealed. Tokens that bought a reform stay away with it; a repeal's are only lent."""
-    record = world.plate_steps[step]
-    record.in_force = 1 - record.in_force
-    record.paid = paid * record.in_force
-    world.outcomes[world.calendar[0].state].tokens_lent += float(paid - record.paid)
+def enter_step(world: WorldRows, setting: SettingRows, step: int, paid: int) -> None:
+    """Note that a step was adopted or repealed. The tokens that bought its votes are away until the act ends."""
+    add_tokens(world, tokens_after(world, setting, step) - tokens_at_home(world) - paid)
+    world.plate_steps[step].in_force = 1 - world.plate_steps[step].in_force
 
 
 @rule
@@ -80,4 +76,4 @@ def suppose_step(world: WorldRows, setting: SettingRows, step: int, paid: int) -
     """Adopt or repeal a step without a vote, and without a word in the chronicle."""
     for index in range(setting.step_definitions[step].clauses):
         set_clause(world, world.now[0].focus, setting.step_clauses[step, index].clause, value_after(world, setting, step, index))
-    enter_step(world, step, paid)
+    enter_step(world, setting, step, paid)

@@ -182,6 +182,14 @@ def charge_refused_ruling(world: WorldRows, setting: SettingRows) -> None:
         shift_outcomes(world, -setting.parameters[0].calendar_rebuff, 0.0)
 
 
+@rule
+def call_truce(world: WorldRows, setting: SettingRows) -> None:
+    """End the announced crisis, if it goes on. Its fight is counted later today."""
+    crisis = open_crisis_of(world, announced_event(world, setting), 0)
+    if crisis >= 0:
+        end_crisis(world, crisis)
+
+
 @rarely_called
 @rule
 def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
@@ -208,6 +216,8 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
         appeal_as_planned(world, setting)
         charge_refused_ruling(world, setting)
         calendar.due = today + 1
+        if has_plates(setting) and today >= last_day_of_crisis(world, setting):
+            call_truce(world, setting)
 
 
 @rule
@@ -267,13 +277,11 @@ def close_if_decided(world: WorldRows, setting: SettingRows) -> None:
 
 @rule
 def review_act(world: WorldRows, setting: SettingRows) -> None:
-    """End a campaign's crisis on its last day, and its act once the fight is counted. A fallen government keeps nothing."""
+    """End a campaign's act once its fight is counted. A fallen government keeps nothing."""
     calendar, event = world.calendar[0], announced_event(world, setting)
     crisis = open_crisis_of(world, event, 0)
     if is_deposed(world):
         world.outcomes[calendar.state].security = 0.0
-    if crisis >= 0 and (is_deposed(world) or world.now[0].day >= last_day_of_crisis(world, setting)):
-        end_crisis(world, crisis)
     if crisis < 0 and not is_fought_over(world, event):
         calendar.stage = calendars.OPEN
         if not close_act(world, setting):

@@ -190,7 +190,7 @@ def review_summit(world: WorldRows, setting: SettingRows) -> None:
     for row in range(world.rulings.shape[0]):
         verdict = world.rulings[row].verdict
         if world.rulings[row].serial == calendar.motion and (verdict == kinds.ADOPTED or verdict == kinds.ADOPTED_LIMITED):
-            enter_step(world, calendar.tabled, pay_members(world, setting))
+            enter_step(world, setting, calendar.tabled, pay_members(world, setting))
             ratify_at_summit(world, row)
     calendar.tabled, calendar.motion = -1, 0
 
@@ -199,16 +199,16 @@ def review_summit(world: WorldRows, setting: SettingRows) -> None:
 def rough_safety(world: WorldRows, setting: SettingRows) -> float:
     """Return the computer's measure of a position: the chance of troops, more if they are quick, and the defenders at home."""
     quick = units_for(world, setting, world.now[0].focus, world.calendar[0].state)[0]
-    return chance_of_rescue(world, setting) * quick + tokens_at_home(world, setting) * setting.calendar_plan[0].token_share
+    return chance_of_rescue(world, setting) * quick + tokens_at_home(world) * setting.calendar_plan[0].token_share
 
 
 @rule
 def rough_gain(world: WorldRows, setting: SettingRows, step: int) -> float:
     """Return what adopting or repealing a step adds to `rough_safety`, and leave the charter as it was."""
-    before, paid = rough_safety(world, setting), world.plate_steps[step].paid
+    before = rough_safety(world, setting)
     suppose_step(world, setting, step, 0)
     after = rough_safety(world, setting)
-    suppose_step(world, setting, step, paid)
+    suppose_step(world, setting, step, 0)
     return after - before
 
 

@@ -1,6 +1,6 @@
 """Compiled queries about a campaign, for its views. They modify the world, so call them on a copy."""
 
-from sim.rules.calendars import plates, schedule, summits, tokens
+from sim.rules.calendars import plates, schedule, summits
 from sim.rules.calendars.acts import is_lost, send_forces_home
 from sim.rules.calendars.decisions import pending_decision
 from sim.rules.compiler import entry, rule
@@ -21,12 +21,6 @@ from sim.rules.world.row_types import SettingRows, WorldRows
 
 KEPT, IS_HELPED = range(2)
 """The columns of a result of `rehearse_act`."""
-
-
-@entry
-def read_tokens(world: WorldRows, setting: SettingRows) -> int:
-    """Return the tokens at home, without changing the world."""
-    return tokens.tokens_at_home(world, setting)
 
 
 @entry
@@ -69,7 +63,7 @@ def suppose_reform(world: WorldRows, setting: SettingRows, step: int, paid: int)
 
 @entry
 def suppose_first_charter(world: WorldRows, setting: SettingRows) -> None:
-    """Repeal every step, which brings home the tokens that they hold."""
+    """Repeal every step, which brings home the tokens that they tie."""
     for step in range(world.plate_steps.shape[0] - 1, -1, -1):
         if world.plate_steps[step].in_force == 1:
             plates.suppose_step(world, setting, step, 0)
@@ -119,8 +113,8 @@ def rehearse_act(world: WorldRows, setting: SettingRows, here: Words, origin: Wo
             crisis = open_crisis_of(world, event, 0)
             if crisis >= 0:
                 results[run, IS_HELPED] = 1.0 if world.crises[crisis].granted in kinds.TROOPS else 0.0
-                if now.day > last:
-                    end_crisis(world, crisis)
+            if now.day >= last:
+                schedule.call_truce(world, setting)
             discard_events(world)
             why = simulate_until(world, setting, now.day + 1, OF_NOBODY)  # pyrefly: ignore[bad-argument-type]
             if why == AT_AN_ERROR or now.day > now.last_day:

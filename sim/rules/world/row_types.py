@@ -1457,7 +1457,7 @@ class OutcomeRow:
     saved_stance: float
     saved_debt: float
     cost_of_war: float
-    tokens_lent: float
+    tokens: float
     was_ally: int
     assent: float
     demand: int
@@ -1491,7 +1491,6 @@ class PlateStepRow:
     """A row of `world.plate_steps`."""
 
     in_force: int
-    paid: int
 
 
 class FirstClauseRow:

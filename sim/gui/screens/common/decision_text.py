@@ -16,6 +16,9 @@ from sim.narration.motions import describe_motion
 from sim.narration.names import describe_clause, sentence_case
 from sim.narration.standoffs import REACTIONS, is_reaction
 from sim.rules.vocab import calendars, deals
+from sim.utils.language.messages import translatable
+
+PAYMENTS = translatable({"call_vote": "Call the vote", "pay_some": "Pay the firmest opponents", "pay_all": "Pay them all"})
 
 
 def option_words(kind: str, option: str) -> str:
@@ -41,7 +44,12 @@ def order_words(view: GameQueries, entry: dict[str, Any]) -> str:
         found = scripted_choice(view.game.space, view.game.setting, view.game.names, int(entry["subject"]))
         return f"{found.title}: {found.answers[option_index(option)].title}"
     if kind == "summit" and option != "nothing" and (calendar := view.game.scenario.calendar) is not None:
-        return scenario_text([*calendar.motions.values()][calendars.SUMMITS.index(option) - 1].title)
+        motions = [*calendar.motions.values(), *(step for _, _, step in calendar.plate_steps)]
+        return (
+            translate(PAYMENTS[option])
+            if option in PAYMENTS
+            else scenario_text(motions[calendars.SUMMITS.index(option) - 1].title)
+        )
     if kind in ("garrison", "finance"):
         return sentence_case(
             translate_term(describe_finance_order(view.game.names, kind, option, entry["subject"], entry["whom"]))

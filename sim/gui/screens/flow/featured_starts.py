@@ -25,10 +25,10 @@ TUTORIAL = "first-appeal"
 CAMPAIGNS = ("siberia", "preserved-ussr")
 """The alternate worlds that the start screen offers beside the real timeline."""
 CAMPAIGN_SEATS = {
-    "real-timeline": ("six-signatures", "RUS"), "siberia": ("an-ocean-away", "SIB"),
-    "preserved-ussr": ("the-union-that-stayed", "UNI"),
+    "real-timeline": ("kyrgyzstan-campaign", "six-battalions", "KGZ"), "siberia": ("siberia", "an-ocean-away", "SIB"),
+    "preserved-ussr": ("preserved-ussr", "the-union-that-stayed", "UNI"),
 }  # fmt: skip
-"""The bookmark and the state of each world's campaign. It lasts until the bookmark's `until`, which its own cards fill."""
+"""The scenario, the bookmark and the state of each world's campaign."""
 SECTIONS = ("title", "summary", "briefing", "bookmarks", "calendar", "endings", "states")
 SAFE = next(one.default for one in PARAMETERS if one.name == "calendar_safe")
 
@@ -134,9 +134,10 @@ def tutorial_start() -> FeaturedStart:
 @cache
 def campaign_start(world: str) -> FeaturedStart:
     """Return the campaign of one of `CAMPAIGN_SEATS`. Raises ScenarioError or ValueError for a damaged file."""
-    (bookmark, state), data = CAMPAIGN_SEATS[world], _read(world, ("title", "summary", "credit", "bookmarks", "states"))
+    id, bookmark, state = CAMPAIGN_SEATS[world]
+    data = _read(id, ("title", "summary", "credit", "bookmarks", "states"))
     mark, flag = data.get("bookmarks", {}).get(bookmark), data.get("states", {}).get(state, {}).get("flag")
-    title = WorldTitle(world, data.get("title", world), data.get("summary"), data.get("credit", ""))
+    title = WorldTitle(id, data.get("title", id), data.get("summary"), data.get("credit", ""))
     svg = svg_of(FlagEntry.model_validate(flag)) if flag else ""
     return FeaturedStart(title, state, bookmark, BookmarkEntry.model_validate(mark), flag=svg)
 

@@ -4,6 +4,7 @@ from typing import TYPE_CHECKING
 
 from sim.game.review.calendar_review import graded_seat
 from sim.game.session import Game
+from sim.game.view.campaign import Campaign
 from sim.gui.settings import Settings, StartRecord, save_settings, won_on
 
 if TYPE_CHECKING:
@@ -23,7 +24,8 @@ def remember(app: "App", game: Game) -> None:
         id, reached = won_on(game.scenario.id, cabinet.bookmark, state), sum(goal.is_won for goal in game.goals(state))
         if reached > settings.won.get(id, 0):
             settings.won = settings.won | {id: reached}
-    if (seat := graded_seat(game)) and game.is_calendar_over:
+    seat = graded_seat(game) or next((state for state in game.cabinets if Campaign(game, state).exists), "")
+    if seat and game.is_calendar_over:
         id = won_on(game.scenario.id, game.setup.bookmark, seat)
         settings.records = settings.records | {id: record_with(settings, game, seat)}
     if settings != before and not app.headless:

@@ -255,7 +255,8 @@ class ScenarioPicker:
     def _draw_length(self, ui: Ui, scenario: Scenario, box: Box) -> None:
         if scenario.calendar is not None and scenario.calendar.state in self.people:
             self.length = LENGTHS[0]
-            draw_text(ui, box.inset(0.0, 6.0), translate("The game ends with its announced crisis."), 15, ui.colours.second)
+            end = "The game ends with its last act." if scenario.calendar.plates else "The game ends with its announced crisis."
+            draw_text(ui, box.inset(0.0, 6.0), translate(end), 15, ui.colours.second)
             return
         ends = [last_day(scenario, bookmarks_of(scenario)[self.chosen], length) for length in LENGTHS]
         lengths = {end: LENGTHS[ends.index(end)] for end in ends}  # the scenario's end may make some identical

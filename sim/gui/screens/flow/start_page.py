@@ -1,4 +1,4 @@
-"""The first page of the opening screen: three worlds, each to watch or to play, and the ways to everything else."""
+"""The first page of the opening screen: three worlds, each with a campaign, a short game and a history to watch."""
 
 from collections.abc import Callable
 from functools import cache, cached_property
@@ -17,26 +17,28 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.scenes import NIGHT, draw_night
 from sim.gui.kit.theme import mix_colours
 from sim.gui.kit.tooltips import Tip
-from sim.gui.kit.widgets import button, explain
+from sim.gui.kit.widgets import button, button_colours, explain
 from sim.gui.place_names import localised_name
 from sim.gui.save_slots import title_of
 from sim.gui.screens.common.emblem import emblem
 from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.featured_starts import FeaturedStart, campaign_start, featured_starts, tutorial_start
+from sim.gui.screens.flow.featured_starts import CAMPAIGN_SEATS, FeaturedStart, campaign_start, featured_starts, tutorial_start
 from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.save_dialogs import draw_load, list_saves
 from sim.gui.screens.flow.scenario_loader import WORLD
 from sim.gui.screens.flow.settings_dialog import draw_settings
 from sim.gui.screens.flow.watching import watching
 from sim.gui.screens.scene.text import draw_text, size_within
-from sim.gui.settings import won_on
+from sim.gui.settings import StartRecord, won_on
 from sim.scenario.errors import ScenarioError
 from sim.utils.asset_paths import asset
 from sim.utils.countries.flags import flag_code
 from sim.utils.language.messages import translatable
 
-EDGE, GAP, WORDS = 32.0, 20.0, 324.0
+EDGE, GAP, WORDS = 32.0, 20.0, 370.0
 """The page's margin, the gap between worlds, and the height of a world's card below its map."""
+WAY = 62.0
+"""The height of the button for one way into a world."""
 LARGEST = (1500.0, 860.0)
 
 
@@ -49,22 +51,37 @@ class World(NamedTuple):
     title: str
     premise: str
     campaign: str
+    minutes: int
+    """About how long its campaign takes."""
 
 
 WORLDS = (
     World(WORLD, "blue", *translatable((
         "History · 1992 to 2024", "The real timeline", "Six states promise to defend each other, and any one of them can veto.",
-        "Campaign: Russia, 1992 to 1994",
-    ))),
+        "Kyrgyzstan rebuilds the alliance.",
+    )), 30),
     World("siberia", "good", *translatable((
         "Alternate history · 2009 to 2020", "Siberia",
-        "After a nuclear war, the last Soviet state has allies a month away by sea.", "Campaign: Siberia, 2009 to 2013",
-    ))),
+        "After a nuclear war, the last Soviet state has allies a month away by sea.", "Siberia founds an alliance overseas.",
+    )), 60),
     World("preserved-ussr", "danger", *translatable((
         "Alternate history · 1991 to 2024", "The preserved Union",
-        "The republics keep their Union. It has a president, an army and no taxes.", "Campaign: the Union, 1991 to 1999",
-    ))),
+        "The republics keep their Union. It has a president, an army and no taxes.", "The president holds the Union together.",
+    )), 60),
 )  # fmt: skip
+
+
+SHORT_MINUTES, WATCH_MINUTES = 10, 5
+
+
+class Way(NamedTuple):
+    """A way into a world, with about how long it takes."""
+
+    id: str
+    icon: str
+    label: str
+    minutes: int
+    line: str
 
 
 class StartPage:
@@ -85,7 +102,7 @@ class StartPage:
 
 
 def draw_start_page(ui: Ui, opening: StartPage) -> None:
-    """Draw the page. Enter watches the first world."""
+    """Draw the page. Enter opens the first world's campaign."""
     c, page = ui.colours, centred(ui.screen, *LARGEST).inset(EDGE, 0.0)
     draw_night(ui)
     emblem(ui, page.x + 30.0, page.y + 62.0, 1.7)
@@ -146,18 +163,24 @@ def _draw_world(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedS
     ui.text(line.x, line.y + 18.0, translate(world.title), 30, c.text, "bold", most=line.w)
     premise = translate(world.premise)
     draw_text(ui, line._replace(y=line.y + 62.0), premise, size_within(ui, premise, line.w, 2, 17), c.second)
-    play, watch = Box(line.x, box.bottom - 112.0, line.w, 50.0).columns(2, 10.0)
-    if button(
-        ui, f"opening.watch.{world.id}", watch, translate("Watch"), "eye", primary=True, default=world.id == WORLD, size=19
-    ):
+    row = line._replace(y=line.y + 114.0, h=WAY)
+    way = Way(f"campaign.{world.id}", "scroll-text", translate("Campaign"), world.minutes, translate(world.campaign))
+    scenario, bookmark, state = CAMPAIGN_SEATS[world.id]
+    if _draw_way(ui, way, row, app.settings.records.get(won_on(scenario, bookmark, state)), is_first=world.id == WORLD):
+        try:
+            app.push(Briefing(app, campaign_start(world.id)))
+        except (ScenarioError, ValueError, OSError) as error:
+            opening.error = str(error)
+    way = Way(f"watch.{world.id}", "eye", translate("Watch"), WATCH_MINUTES, translate("See who comes in each crisis."))
+    if _draw_way(ui, way, row._replace(y=row.y + WAY + 6.0)):
         app.push(watching(app, Setup(world.id), has_seed=False))
     if starts:
-        start = _draw_seats(ui, opening, world, starts, line._replace(y=line.y + 116.0, h=34.0))
-        about = localised_name(start.mark.line)
-        draw_text(ui, line._replace(y=line.y + 160.0, h=44.0), about, size_within(ui, about, line.w, 2, 16), c.text)
-        if button(ui, f"opening.play.{world.id}", play, translate("Play"), "play", size=19):
+        start = _draw_seats(ui, opening, world, starts, line._replace(y=box.bottom - 46.0, h=34.0))
+        record = app.settings.records.get(won_on(start.world.id, start.bookmark, start.state))
+        way = Way(f"play.{world.id}", "play", translate("Short game"), SHORT_MINUTES, localised_name(start.mark.line))
+        if _draw_way(ui, way, row._replace(y=row.y + 2 * (WAY + 6.0))):
             app.push(Briefing(app, start))
-        if (record := app.settings.records.get(won_on(start.world.id, start.bookmark, start.state))) is not None:
+        if record is not None:
             found = sum(name in record.endings for name in start.endings)
             best, endings = (
                 translate("Best score: {n}", n=f"{record.best:.0f}"),
@@ -165,12 +188,25 @@ def _draw_world(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedS
             )
             ui.box(label := scene.inset(10.0)._replace(h=26.0), (*NIGHT, 215), 6)
             ui.middle_text(label, f"{best} · {endings}", 14, c.gold, "medium")
-    below = line._replace(y=play.bottom + 8.0, h=38.0)
-    if button(ui, f"opening.campaign.{world.id}", below, translate(world.campaign), "scroll-text", size=16):
-        try:
-            app.push(Briefing(app, campaign_start(world.id)))
-        except (ScenarioError, ValueError, OSError) as error:
-            opening.error = str(error)
+
+
+def _draw_way(ui: Ui, way: Way, box: Box, record: StartRecord | None = None, is_first: bool = False) -> bool:
+    """Draw a way into a world with its duration, or else its best score, and its line. Return whether it was pressed."""
+    c, id = ui.colours, f"opening.{way.id}"
+    hit = ui.hit(id, box, text=way.label, default=is_first)
+    fill, edge, ink = button_colours(ui, hit, True, is_first, False, False)
+    ui.box(box, fill or c.raised, 8, edge)
+    line, soft = Box(box.x + 42.0, box.y + 3.0, box.w - 54.0, box.h - 4.0), ink if is_first else c.second
+    ui.icon(way.icon, box.x + 12.0, box.y + 6.0, 20, ink)
+    about = translate("about {n} min", n=way.minutes) if record is None else translate("Best score: {n}", n=f"{record.best:.0f}")
+    taken = ui.text(line.right, line.y + 4.0, about, 14, soft, align="right")
+    ui.text(line.x, line.y, way.label, 18, ink, "bold", most=line.w - taken - 8.0)
+    below = line._replace(y=line.y + 22.0, h=line.h - 22.0)
+    draw_text(ui, below, way.line, size_within(ui, way.line, line.w, 1, 15), soft)
+    ui.focus_ring(id, box, 8)
+    if hit.clicked:
+        ui.sounds.append("press")
+    return hit.clicked
 
 
 def _draw_seats(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedStart], row: Box) -> FeaturedStart:

@@ -36,6 +36,7 @@ CALENDAR_TERMS = ("Calendar", "Visit", "Pledge", "Rival", "Call", "Red line", "S
 """The glossary's terms that make up the page on calendars, in the order in which a player meets them."""
 APPEAL_TERMS = ("Calendar", "Ally's appeal", "Objector", "Your brigade", "Between appeals", "Outcomes")
 """The same for a calendar of appeals."""
+CAMPAIGN_TERMS = ("Act", "Tokens", "Plates", "Buying a vote", "Lending", "You keep")
 
 UNMODELLED = "Not modelled"
 """Marks a clause, in its English text, as described but not simulated."""
@@ -123,7 +124,8 @@ def reading(ui: Ui, view: View, box: Box, y: float, article: Article) -> None:
 def calendar_rules(view: View) -> list[tuple[str, str]]:
     """Return the title and the text of each rule of a calendar, with this game's numbers."""
     values, glossary = rule_numbers(view), read_glossary()
-    terms = APPEAL_TERMS if (entry := view.game.scenario.calendar) is not None and entry.appeals else CALENDAR_TERMS
+    entry = view.game.scenario.calendar
+    terms = CAMPAIGN_TERMS if entry and entry.plates else APPEAL_TERMS if entry and entry.appeals else CALENDAR_TERMS
     return [(translate(word, context="glossary"), translate(glossary[word], context="glossary", **values)) for word in terms]
 
 
@@ -206,6 +208,7 @@ def rule_numbers(view: View) -> dict[str, str]:
         "influence_income": exact(round(income, 1) if game.cabinet is None else season_price(income)),  # as in the header
         "middle_risk": percent(MIDDLE_RISK),
         "promise_months": exact(float(parameters.deal_months)),
+        "lost_ally": exact(float(parameters.calendar_lost_ally)),
         "rebuff": exact(float(parameters.calendar_rebuff)),
         "treasury_loss": percent(1.0 - float(game.space.world.retention["treasury"][0])),
         "visit_days": str(VISIT_DAYS),

@@ -48,13 +48,20 @@ def tile_in_view(ui: Ui) -> str:
     return next((id.removeprefix(PREFIX) for id in ids if id and id.startswith(PREFIX)), "")
 
 
-def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str], used: int | None) -> str:
+def draw_tiles(
+    ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str], str], used: int | None, first: int = 1, lit: str = "",
+    widest: float = WIDEST,
+) -> str:  # fmt: skip
     """Draw some answers side by side, on a screen that has `used` words. With None, no effect is dropped to save words.
+
+    Args:
+        first: The number key of the first.
+        lit: The id of one that is highlighted without the pointer.
 
     Returns:
         The id of the one that was pressed or whose number was typed, or "".
     """
-    wide, pressed = min(row.w, WIDEST * len(tiles)), ""
+    wide, pressed = min(row.w, widest * len(tiles)), ""
     boxes = row._replace(x=row.centre[0] - wide / 2, w=wide).columns(len(tiles), GAP) if tiles else ()
     captions = [tile.caption for tile in tiles]
     dock = Box(row.right - TALLY - 4.0, 0.0, TALLY + EDGE, row.y - TIP_ABOVE) if used is None else None
@@ -64,11 +71,12 @@ def draw_tiles(ui: Ui, row: Box, tiles: Sequence[Tile], flag_of: Callable[[str],
     for index, (tile, box) in enumerate(zip(tiles, boxes, strict=True)):
         id, c = PREFIX + tile.id, ui.colours
         hit = ui.hit(id, box, text=tile.caption.title, group="play.answers")
-        ui.box(box, mix_colours(c.panel, c.gold, 0.12) if hit.hovered else c.panel, 10, c.gold if hit.hovered else c.edge, 1.4)
+        is_lit = hit.hovered or tile.id == lit
+        ui.box(box, mix_colours(c.panel, c.gold, 0.12) if is_lit else c.panel, 10, c.gold if is_lit else c.edge, 1.4)
         _draw_caption(ui, captions[index], box.inset(MARGIN, 9.0), flag_of, is_tight=used is None)
         ui.focus_ring(id, box, 10)
-        explain(ui, id, box, partial(_tip_of, tile, index + 1, dock))
-        if hit.clicked or ui.take(str(index + 1)) or (tile.id == PASS and ui.take("0")):
+        explain(ui, id, box, partial(_tip_of, tile, index + first, dock))
+        if hit.clicked or ui.take(str(index + first)) or (tile.id == PASS and ui.take("0")):
             pressed = tile.id
             ui.sounds.append("press")
     return pressed

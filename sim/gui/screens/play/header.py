@@ -5,11 +5,13 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
+from sim.game.briefs.campaigns import act_words, points
 from sim.game.core.goals import Goal
 from sim.game.core.story_readings import Indicator
 from sim.game.session import Game
 from sim.game.view.calendar_cards import OUTCOME_NAMES
 from sim.game.view.calendar_records import Chapter
+from sim.game.view.campaign import Campaign
 from sim.game.view.meters import METER_NAMES
 from sim.game.view.seat import SeatView
 from sim.game.view.situation import (
@@ -47,11 +49,13 @@ GAUGES = translatable({
     "trust": "How likely your allies are to send you troops.",
     "influence": "What you can spend on answers and bargains.",
     "goals": "Your score depends on them.",
+    "tokens": "Any that you lend, or tie to the alliance, is missing on the day.",
+    "kept": "The share of your security that you would keep if the crisis came today. The real results make up your score.",
     "money": "What is left in your treasury.",
 })  # fmt: skip
 """What each gauge means."""
 TONES = {"security": "good", "office": "gold", "independence": "blue", "threat": "danger", "home": "blue", "trust": "good"}
-COURSE_ICONS = {"appeal": "flame", "visit": "plane", "crisis": "swords"}
+COURSE_ICONS = {"appeal": "flame", "visit": "plane", "summit": "landmark", "crisis": "swords", "result": "check"}
 MOST_READINGS = 4
 """The meters and indicators of a campaign that the header shows together."""
 MOST_GOALS, COURSE = 5, 440.0
@@ -87,11 +91,17 @@ class Header(NamedTuple):
     course: tuple[Chapter, ...] = ()
     is_scored: bool = False
     """Whether its gauges with a level make up the score."""
+    act: str = ""
+    earlier: tuple[tuple[int, str, tuple[Chapter, ...]], ...] = ()
+    """In a campaign, the last day, the name and the course of each act before the present `act`."""
 
 
 def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
     """Return a player's header: the gauges of its calendar or what-if, or else the meters and means of a game with cards."""
     seen, names, gauges = SeatView(game, seat), game.names, []
+    name, flag = sentence_case(names.text("states", names.state(seat))), flag_code(seat, names.words("flags", seat), game.today)
+    if (campaign := Campaign(game, seat)).exists:
+        return _campaign_header(campaign, name, flag)
     course = seen.calendar.chapters() if seen.calendar.exists else ()
     if seen.calendar.exists:
         levels = seen.calendar.outcomes()._asdict()
@@ -120,8 +130,19 @@ def header_of(game: Game, seat: str, shifts: Sequence[Shift] = ()) -> Header:
         influence, money = (free(game.space, game.setting, names.state(seat)) for free in (free_influence, free_money))
         gauges.append(Gauge("influence", translate("Influence"), f"{influence:.0f}"))
         gauges.append(Gauge("money", translate("Money"), dollars(money)))
-    name, is_scored = sentence_case(names.text("states", names.state(seat))), seen.calendar.exists or bool(gauges_of(game, seat))
-    return Header(name, flag_code(seat, names.words("flags", seat), game.today), tuple(gauges), tuple(course), is_scored)
+    return Header(name, flag, tuple(gauges), tuple(course), seen.calendar.exists or bool(gauges_of(game, seat)))
+
+
+def _campaign_header(seen: Campaign, name: str, flag: str) -> Header:
+    """Return the act's course, the tokens and the one forecast."""
+    tokens, at_home = seen.tokens, seen.at_home()
+    marks = tuple((tokens.icon, "gold" if index < at_home else "edge") for index in range(tokens.count))
+    gauges = [Gauge("tokens", seen.say(tokens.title), "", note=f"{at_home} / {tokens.count}", marks=marks)]
+    if seen.stage == "open":
+        gauges.append(Gauge("kept", translate("You keep"), points(seen.prospect().kept), seen.prospect().kept))
+    begins = (seen.course(act + 1)[0].day.toordinal() for act in range(seen.act))
+    earlier = tuple((day - 1, act_words(seen, act), seen.course(act)) for act, day in enumerate(begins))
+    return Header(name, flag, tuple(gauges), seen.course(seen.act), act=act_words(seen, seen.act), earlier=earlier)
 
 
 def _meter_gauge(id: str, level: float, shift: Shift | None, causes: Tip) -> Gauge:
@@ -199,12 +220,19 @@ def _boxes_of(ui: Ui, gauges: Sequence[Gauge], row: Box) -> Iterator[Box]:
 
 def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False, widest: float = WIDEST) -> None:
     """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges."""
-    draw_header(ui, header.name, format_day(day), TITLE - 50.0, header.flag)
+    for act, course in [(act, course) for last, act, course in header.earlier if day <= last and header.course][:1]:
+        header = header._replace(act=act, course=course, gauges=())
+    draw_header(ui, header.name, " · ".join(filter(None, (format_day(day), header.act))), TITLE - 50.0, header.flag)
     room = ui.screen.w - 2 * EDGE - TITLE - CORNER - (COURSE - 50.0) * bool(header.course)
     c, wide = ui.colours, min(widest * len(header.gauges), room)
     row = Box(ui.screen.w - EDGE - CORNER - wide, 8.0, wide, 40.0)
     if header.course:
-        _draw_course(ui, header.course, day, Box(EDGE + TITLE - 70.0, 0.0, COURSE, 56.0))
+        _draw_course(
+            ui,
+            header.course,
+            day,
+            Box(EDGE + TITLE - (20.0 if header.act else 70.0), 0.0, COURSE - 50.0 * bool(header.act), 56.0),
+        )
     for gauge, box in zip(header.gauges, _boxes_of(ui, header.gauges, row), strict=True):
         for index, (icon, tone) in enumerate(gauge.marks):
             ui.icon(icon, box.x + 22.0 * index, box.y + 19.0, 18, getattr(c, tone))

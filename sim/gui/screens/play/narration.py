@@ -13,12 +13,14 @@ from sim.game.turns.questions import PLAN, VOTE, Question
 from sim.game.view.appeals import Appeals, calendar_of
 from sim.game.view.calendar import Calendar
 from sim.game.view.situation import gauges_of
+from sim.game.view.summit import Summit
 from sim.game.watch.played import PlayedStory
 from sim.gui.headlines import CHOSEN, HAPPENED, headlines
 from sim.gui.i18n import translate
 from sim.gui.screens.play import news
 from sim.gui.screens.play.answers import count_words
 from sim.gui.screens.play.appeal_news import AppealNews, with_memories
+from sim.gui.screens.play.campaign_news import NEWS, CampaignNews
 from sim.gui.screens.play.fight_news import FightNews, cut_short
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
 from sim.gui.screens.play.notices import in_pages, notices
@@ -42,8 +44,6 @@ from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
 from sim.rules.vocab.cards import LEVELS
 
-NEWS = "news"
-"""The name of a beat that belongs to no crisis."""
 HEADLINE_WORDS, ASIDE_WORDS = 20, 26
 """The room beside a card for the scenario's events, or else for a result."""
 LINE_WORDS = 10
@@ -102,6 +102,8 @@ class Narration:
         self._meters = {seat: record_meters(game, seat) for seat, cabinet in game.cabinets.items() if not cabinet.has_calendar}
         self._question: Question | None = None
         """The question that the last report led up to."""
+        summits = (Summit(game, seat) for seat in game.seats.people)
+        self._campaign = next((CampaignNews(seen) for seen in summits if seen.exists), None)
         for episode in self.story.episodes:
             self._shown |= {(episode.serial, name) for name in self._due(episode)}
 
@@ -122,6 +124,8 @@ class Narration:
     def answered(self, palette: str) -> list[Beat]:
         """Return what the answer to the last question has done to a calendar. Call this before time passes."""
         asked, self._asked, self._earlier = self._asked, None, self._present
+        if self._campaign is not None and (motion := self._campaign.note_motion()):
+            self._motions.add(motion)
         if asked is None or asked[1] != self.game.day:
             return []
         calendar = calendar_of(self.game, asked[0])
@@ -150,8 +154,10 @@ class Narration:
         return beat if self._earlier is None else self._earlier.with_objector(beat)
 
     def opening(self, palette: str) -> list[Beat]:
-        """Return the goals of a lone player without a calendar, on the first morning of its game."""
+        """Return a campaign's announcement, or the goals of a lone player without a calendar, on its first morning."""
         game, cabinets = self.game, [*self.game.cabinets.values()]
+        if self._campaign is not None and game.day == game.first_day:
+            return [self._campaign.opening(palette)]
         if len(cabinets) != 1 or game.day > game.first_day or cabinets[0].has_calendar or not game.goals(cabinets[0].state):
             return []
         beat = self._news_beat(cabinets[0].state, news.opening_news(game, cabinets[0]), palette)
@@ -235,6 +241,9 @@ class Narration:
         if game.is_over and beats:
             beats[-1] = cut_short(beats[-1])
         is_current = is_current and beats[-1].name != FIGHTING
+        if self._campaign is not None:
+            beats = [*self._campaign.with_acts(beats, self.story, palette)]
+            is_current = bool(beats) and beats[-1].name == NEWS
         if account and beats and beats[-1].name == FIGHTING:  # the account stands on the map of its fight
             fight, closing = beats.pop(), account[0].stage
             account = [
@@ -318,6 +327,9 @@ class Narration:
 
     def _crisis_beats(self, answer: str, palette: str) -> list[Beat]:
         """Return the beats of the votes and crises since the last call."""
+        for serial in self._campaign.crises() if self._campaign is not None else ():
+            self.story.involved.add(serial)
+            self.fights.seats[serial] = self.game.names.states[self.game.space.world.calendar["state"].item(0)]
         story = self.story = self.story.today()
         beats, tabled = [], story.events[story.events["kind"] == kinds.E_PROPOSAL_OPENED]
         own = {row["subject"] for seat in self._meters for row in tabled[tabled["who"] == story.names.state(seat)]}
@@ -326,6 +338,7 @@ class Narration:
             is_own = is_own or (is_contested_renewal(vote) and story.names.states[vote.ruling.target] in self.game.seats.people)
             if (is_own or vote.ruling.serial in self._motions) and has_stands(vote):
                 beat = self._with_reasons(roll_call_of(story, vote, palette), int(vote.ruling.target))
+                beat = beat if self._campaign is None else self._campaign.as_summit_vote(beat, int(vote.ruling.serial))
                 beats.append(self._with_answer(beat, answer, -1, int(vote.ruling.serial)))
         for episode in story.episodes:
             if self._forces.get(episode.serial) != _forces_of(episode):

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from sim.game.battles.war_plans import WarPlans
 from sim.game.briefs.calendars import NOTICED
@@ -31,6 +31,9 @@ from sim.narration.names import sentence_case
 from sim.rules.orders.prices import open_crisis_index
 from sim.rules.vocab.contingents import CAVEATS
 from sim.rules.vocab.theatre import HOLDER
+
+if TYPE_CHECKING:
+    from sim.gui.screens.play.summit_page import SummitPage
 
 REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""
@@ -61,6 +64,8 @@ class Prompt(NamedTuple):
     partners: frozenset[str]
     plans: WarPlans | None = None
     """What can be decided, if it is a turning point of a fight. Its partners are then the player's units."""
+    summit: "SummitPage | None" = None
+    """The plates, if it is the choice of a step at a campaign's summit."""
 
 
 def partner_of(question: Question, move: Move) -> str:
@@ -193,8 +198,9 @@ def _stage_in(chamber: Chamber, game: Game, seat: str | None, brief: Brief, pale
     seats, present = [], others | {names.state(seat)} - {-1}
     for one in chamber.seats(sorted(present), moods, worried):
         if (stand := brief.stands.get(one.state)) is not None:
-            tip = replace(one.tip, badge=stand.label, note=f"{stand.reason}\n{stand.figures}".strip())
-            one = one._replace(stance=Stance(stand.label, stand.icon, stand.tone), reason=stand.reason, tip=tip)
+            tip = replace(one.tip, badge=stand.label, note="\n".join(filter(None, (stand.reason, stand.demand, stand.figures))))
+            stance = Stance(stand.label, stand.icon, stand.tone)
+            one = one._replace(stance=stance, reason=stand.reason, demand=stand.demand, tip=tip)
         elif one.state == seat:
             one = one._replace(stance=Stance(translate("You"), "user-round", "gold"))
         seats.append(one)
@@ -243,6 +249,8 @@ def _setting(chamber: Chamber, game: Game, seat: str, brief: Brief, palette: str
     if brief.about:
         state = game.names.state(brief.about)
         spot = Spot(chamber.capital_of(state), sentence_case(chamber.name_of(state)))
+        if brief.threatened is not None:
+            spot = Spot(brief.threatened[1], brief.threatened[0], "swords", "danger")
         picture = in_climate(brief.picture or "hall", spot.at[1])
         return picture, (spot,), chamber.map_of([spot.at], palette, state), -1
     if not brief.card:

@@ -3,14 +3,17 @@
 from typing import NamedTuple
 
 from sim.game.briefs.records import Brief
+from sim.game.briefs.summits import NOTHING
 from sim.game.core.position import next_month
 from sim.game.turns.questions import PLAN, Question
 from sim.game.turns.table import Table
+from sim.game.view.summit import Summit
 from sim.gui.date_format import format_day
 from sim.gui.i18n import translate
 from sim.gui.screens.play.header import Header, header_of
 from sim.gui.screens.play.narration import Narration
 from sim.gui.screens.play.prompts import Prompt, prompt_of, stage_of, war_prompt
+from sim.gui.screens.play.summit_page import summit_prompt
 from sim.gui.screens.scene.stage import Stage
 from sim.gui.screens.watch.beats import Beat
 from sim.gui.screens.watch.timeline import Stop, stops_of
@@ -79,6 +82,8 @@ class Rounds:
         if question is not None and question.kind == PLAN:
             plans = self.table.schedule.wars.plans(question.turn)
             prompt = war_prompt(question, plans, palette, narration.fights.report(int(question.turn.subject), plans.point))
+        elif question is not None and question.move(NOTHING) and (summit := Summit(game, question.seat)).exists:
+            prompt = summit_prompt(summit, question, palette)
         elif question is not None:
             has_result = any(block.heading for block in report.aside)
             prompt = prompt_of(game, question, palette, "" if has_result else narration.headlines(question.seat))

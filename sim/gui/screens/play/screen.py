@@ -20,6 +20,7 @@ from sim.gui.screens.play.narration import NEWS, answer_block
 from sim.gui.screens.play.prompts import Offers, Prompt, offers_under
 from sim.gui.screens.play.question_view import FOOT, HEADING, MOST_TILES, QuestionView, foot_of, passing_label
 from sim.gui.screens.play.rounds import PausingTable, Round, Rounds
+from sim.gui.screens.play.summit_view import SummitView
 from sim.gui.screens.scene.controls import Control, draw_corner, draw_row
 from sim.gui.screens.scene.drawing import EDGE, HEADER, CouncilScene, Drawn, Moment, members_called, motion_seconds
 from sim.gui.screens.scene.panels import draw_block
@@ -74,10 +75,11 @@ class PlayScreen:
         self.scene, self._worker = CouncilScene(app.waits_for_queries), Worker("queries: play")
         self.round: Round | None = None
         self.beat, self.question = 0, QuestionView(self)
+        self.summit: SummitView | None = None
         self._since, self._is_busy = app.now, False
         self.rounds = Rounds(self.table, self.view)
         self._bargains: dict[str, Offers] = {}
-        self._last: tuple[Stage, int] | None = None
+        self._last: tuple[Stage, int, float] | None = None
         self._header = Header("", "", ())
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
         self._has_map = False
@@ -129,6 +131,7 @@ class PlayScreen:
         if isinstance(found, Round):
             self.round, self.beat, self.question, self._since = found, 0, QuestionView(self), self.app.now
             self._header, self._has_ended = found.header, False
+            self.summit = SummitView(self, found.prompt.summit) if found.prompt and found.prompt.summit else None
             if not found.header.course:  # its beats have the answer, and the next question may be settled on the map
                 self._answer = ""
             asked = self.view.seat if found.prompt is None else found.prompt.question.seat
@@ -191,6 +194,8 @@ class PlayScreen:
             return
         elif self.beat < len(shown.beats):
             self._draw_beat(ui, shown, shown.beats[self.beat])
+        elif shown.prompt is not None and self.summit is not None:
+            self.summit.draw(ui, shown.prompt)
         elif shown.prompt is not None:
             self.question.draw(ui, shown.prompt)
         elif shown.pause is not None:
@@ -202,13 +207,15 @@ class PlayScreen:
         if self.is_at_rest and self.app.top is self:
             self.exits.draw_dialogs(ui, self.view)
 
-    def draw_stage(self, ui: Ui, stage: Stage, day: int, moment: Moment | None = None, lit: str = "") -> Drawn:
-        """Draw a stage with the header."""
-        shown, self._last = self.round, (stage, day)
+    def draw_stage(
+        self, ui: Ui, stage: Stage, day: int, moment: Moment | None = None, lit: str = "", foot: float = FOOT
+    ) -> Drawn:
+        """Draw a stage with the header, above a `foot` that the caller fills."""
+        shown, self._last = self.round, (stage, day, foot)
         stages = [] if shown is None else [beat.stage for beat in shown.beats[self.beat + 1 :]]
         stages += [page.stage for page in shown.prompt.pages] if shown is not None and shown.prompt is not None else []
         moment = moment or Moment(len(stage.call_order) + 1)
-        self._has_map, pressed = self.scene.draw(ui, stage, moment, FOOT, lit, stages)
+        self._has_map, pressed = self.scene.draw(ui, stage, moment, foot, lit, stages)
         is_early = shown is not None and self.beat < shown.current  # the gauges would give away what is yet to be shown
         if shown is not None and is_early and self.table.game.scenario.calendar is not None:
             is_early = shown.beats[self.beat].name != NEWS and not stage.aftermath
@@ -246,7 +253,7 @@ class PlayScreen:
         if self._last is None:
             ui.fill(ui.screen, NIGHT)
         else:
-            self.draw_stage(ui, self._last[0], self._last[1])
+            self.draw_stage(ui, self._last[0], self._last[1], foot=self._last[2])
 
     def _draw_waiting(self, ui: Ui) -> None:
         """Keep the last picture still. Drawing it anew would compete with the thread for the interpreter, and slow both."""
@@ -278,7 +285,8 @@ class PlayScreen:
         if past and beat.name != NEWS and not shown.header.course and not stage.aftermath:
             line = Box(EDGE, ui.screen.h - 12.0 - TIMELINE, ui.screen.w - 2 * EDGE, TIMELINE)
             draw_timeline(ui, line, past, len(past) - 1, is_decided=beat.name in (DEPLOYMENT, OUTCOME, BRIDGE))
-        blocks = (answer_block(self._answer), *stage.aftermath) if shown.header.course and self._answer else stage.aftermath
+        is_recalled = shown.header.course and self._answer and not (shown.header.act and self.beat > 0)
+        blocks = (answer_block(self._answer), *stage.aftermath) if is_recalled else stage.aftermath
         self._draw_aftermath(ui, blocks)
         if stage.call_order and moment.called < steps:
             hurry = partial(setattr, self, "_since", -1e9)

@@ -103,12 +103,15 @@ def draw_block(ui: Ui, id: str, block: Block, line: Box, ballots: Sequence[Stanc
     y += draw_text(ui, line._replace(y=y), block.detail, 15.0, c.second)
     for number, (label, share) in enumerate(block.shares):
         _draw_share(ui, f"scene.share.{id}.{number}", label, share, Box(line.x, y + 27.0 * number, line.w, 24.0))
-    step = min(46.0, line.w / max(1, min(FLAGS_IN_ROW, len(block.flags))))
-    for number, (flag, stance, tip) in enumerate(block.flags):
+    draw_flags(ui, f"scene.flag.{id}", block.flags, line._replace(y=y))
+
+
+def draw_flags(ui: Ui, id: str, flags: Sequence[tuple[str, Stance, Tip]], line: Box) -> None:
+    """Draw rows of flags from the top of `line` down, each with a mark for its stance."""
+    step = min(46.0, line.w / max(1, min(FLAGS_IN_ROW, len(flags))))
+    for number, (flag, stance, tip) in enumerate(flags):
         row, column = divmod(number, FLAGS_IN_ROW)
-        _draw_flag(
-            ui, f"scene.flag.{id}.{number}", flag, stance, tip, Box(line.x + step * column, y + FLAG_ROW * row, 36.0, 30.0)
-        )
+        _draw_flag(ui, f"{id}.{number}", flag, stance, tip, Box(line.x + step * column, line.y + FLAG_ROW * row, 36.0, 30.0))
 
 
 def _draw_flag(ui: Ui, id: str, flag: str, stance: Stance, tip: Tip, box: Box) -> None:

@@ -48,6 +48,7 @@ class Seat(NamedTuple):
         face: A `face_key`, for as long as its stance is not shown; "" for an empty chair.
         face_after: The one that goes with its stance.
         hue: The colour of its government.
+        demand: What it wants for its vote.
     """
 
     state: str
@@ -59,6 +60,7 @@ class Seat(NamedTuple):
     tip: Tip
     stance: Stance | None = None
     reason: str = ""
+    demand: str = ""
 
 
 class Block(NamedTuple):

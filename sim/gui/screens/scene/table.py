@@ -130,8 +130,13 @@ class Table:
         if seat.stance is not None:
             draw_stance(ui, seat.stance, x, y, room)
             y += 30.0
-        size = size_within(ui, seat.reason, room, 2, 15.0)
-        draw_text(ui, Box(column.x + 4.0, y, room, box.bottom - y), seat.reason, size, c.second, align="middle")
+        size = size_within(ui, seat.reason, room, 1 if seat.demand else 2, 15.0)
+        y += draw_text(ui, Box(column.x + 4.0, y, room, box.bottom - y), seat.reason, size, c.second, align="middle")
+        if seat.demand:
+            size = ui.fitting(seat.demand, 15, room - 16.0, "medium", LEAST_TEXT)
+            wide = min(room, ui.text_width(seat.demand, size, "medium") + 20.0)
+            ui.box(tag := Box(x - wide / 2, y + 2.0, wide, 25.0), mix_colours(SURFACE, c.gold, 0.14), 6, c.gold)
+            ui.middle_text(tag, seat.demand, size, c.gold, "medium")
         return _offer_seat(ui, seat, Box(column.x + 2.0, box.y - BUST + 30.0, column.w - 4.0, box.h + BUST - 30.0))
 
     def _draw_groups(self, ui: Ui, box: Box, seats: Sequence[Seat], lit: str) -> str:

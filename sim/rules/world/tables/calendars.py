@@ -47,7 +47,7 @@ PLATE_STEPS = Table(
     "plate_steps",
     ("plate_steps",),
     "The steps of a campaign's plates.",
-    (flag("in_force", "whether the charter has it"), integer("paid", "0..", "the tokens that bought its votes")),
+    (flag("in_force", "whether the charter has it"),),
 )
 
 FIRST_CLAUSES = Table(
@@ -126,7 +126,7 @@ OUTCOMES = Table(
         real("saved_stance", "logit", "", "its stance on the calendar's state, while a move is being weighed"),
         real("saved_debt", "index", "-3..3", "the favours that it owes that state, likewise"),
         real("cost_of_war", "points", POINTS, "in a what-if, the office that the course of the fight has cost it so far"),
-        real("tokens_lent", "", "-12..12", "in a campaign, the tokens that are away until the act ends"),
+        real("tokens", "", "0..12", "in a campaign, its tokens at home; those that an effect moves are back when the act ends"),
         flag("was_ally", "whether it was an ally when the campaign opened"),
         real("assent", "share", UNIT, "the chance of its yes to the step that a campaign's summit weighed last"),
         integer("demand", "0..2", "what it wants for that yes (`calendars.DEMANDS`)"),

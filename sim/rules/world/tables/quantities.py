@@ -178,7 +178,7 @@ REGISTER = (
     Quantity("security", OUTCOMES, (STATE,), ("security",)),
     Quantity("office", OUTCOMES, (STATE,), ("hold on office",)),
     Quantity("independence", OUTCOMES, (STATE,), ("independence",)),
-    Quantity("tokens_lent", OUTCOMES, (STATE,), ("tokens away until the act ends",)),
+    Quantity("tokens", OUTCOMES, (STATE,), ("tokens at home",)),
     Quantity("variable", VARIABLES, (VARIABLE,), OWN, field="value", asked="a user-defined number"),
     Quantity("flag", VARIABLES, (FLAG,), OWN, field="value", gives=A_TRUTH, asked="a user-defined flag"),
     Quantity("pressed", PAIRS, PAIR, field="pressure", word="pressure"),

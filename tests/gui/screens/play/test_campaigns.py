@@ -1,7 +1,5 @@
 """A campaign is one press away, asks only what matters, and says nothing that its run contradicts."""
 
-from datetime import date
-
 import pytest
 from gui.scene import assert_readable, blank_maps, seated, to_the_question  # noqa: F401
 from gui.stage import Stage
@@ -41,9 +39,9 @@ def test_one_press_opens_the_campaign_that_its_button_names(world):
     stage.key("return")
     stage.until(lambda: isinstance(stage.app.top, PlayScreen))
     game = stage.app.top.game
-    loaded = start_in(game.scenario, *CAMPAIGN_SEATS[world.id])
+    loaded = start_in(game.scenario, *CAMPAIGN_SEATS[world.id][1:])
     assert (start.mark, start.flag, start.warning) == (loaded.mark, loaded.flag, loaded.warning)
-    assert world.campaign.endswith(f"{start.mark.day.year} to {date.fromordinal(game.last_day).year}")
+    assert game.scenario.id == CAMPAIGN_SEATS[world.id][0]
     stage.app.close()
 
 
