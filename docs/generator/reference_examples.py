@@ -1,4 +1,4 @@
-"""Cut the examples of the format reference out of a scenario and its variant, which use every kind of mapping."""
+"""Cut the examples of the format reference out of three scenarios, which together use every kind of mapping."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -13,7 +13,7 @@ from sim.scenario.reader.renamed_keys import ROOT
 from sim.scenario.reader.strict_yaml import read_text
 
 EXAMPLE = Path(__file__).parents[1] / "reference" / "reference_example.yaml"
-EXAMPLES = (EXAMPLE, EXAMPLE.with_name("reference_example_appeals.yaml"))
+EXAMPLES = (EXAMPLE, *(EXAMPLE.with_name(f"reference_example_{kind}.yaml") for kind in ("appeals", "campaign")))
 
 
 def cut_examples() -> dict[str, str]:

@@ -29,12 +29,12 @@ organisations:
     in_force: 2009-06-14
     next_renewal: null
     members:
-      RUS: {status: member}
-      ARM: {status: member}
-      BLR: {status: member}
-      KAZ: {status: member}
-      KGZ: {status: member}
-      TJK: {status: member}
+      RUS: {status: member, signed_force: true}
+      ARM: {status: member, signed_force: true}
+      BLR: {status: member, signed_force: true}
+      KAZ: {status: member, signed_force: true}
+      KGZ: {status: member, signed_force: true}
+      TJK: {status: member, signed_force: true}
     charter:
       ladder: [consultation, statement, force]
       in_case_of:
@@ -56,15 +56,13 @@ organisations:
         use_of_force: {binds: willing, without: aggressor}
         amendment: unanimity
 
+units:
+  ksor-belarus: {since: 2009-06-14}  # on record, Belarus signed four months later
+
 bases:
   kant: {combat: 0}  # an air base, so all help has to be flown in
 
 events:
-  ksor_founded:
-    title: "The CSTO founds a rapid reaction force"
-    narrative: "the CSTO founded a rapid reaction force"
-    at: 2009-06-14
-    do: [{force: {organisation: CSTO, kind: force, signed_by: [ARM, BLR, KAZ, KGZ, RUS, TJK]}}]
   putin_2012:
     title: "Vladimir Putin returns as president of Russia"
     at: 2012-05-07

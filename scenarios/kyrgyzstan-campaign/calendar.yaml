@@ -83,7 +83,7 @@ calendar:
         - event: irkeshtam_2014
           label: "Alay"
           title: "China will cross at Irkeshtam"
-          text: "It says that Uyghur fighters hide in your mountains. No ally wants that war."
+          text: "It says that Uyghur fighters hide in your mountains. Your allies fear that war."
         - event: raid_2014
           label: "Batken"
           title: "Rebels will raid Batken"
@@ -113,7 +113,7 @@ calendar:
         - event: torugart_2021
           label: "Naryn"
           title: "China will cross at Torugart"
-          text: "It wants a debt repaid in land. No ally wants that war."
+          text: "It wants a debt repaid in land. Your allies fear that war."
         - event: batken_2022
           label: "Batken"
           title: "Tajikistan will invade Batken"

@@ -17,15 +17,17 @@ MOST_WORDS, MOST_NUMBERS, LEAST_LINE = 160, 16, 18.0
 """A line of type of 14 pixels is 18 high."""
 MOST_IN_WAR = 32
 """The numbers on the screen of a fight, where each force and each sender has its own."""
+MOST_IN_CAMPAIGN = 200, 24
+"""The words and numbers of a campaign's screens. A summit has three proposals, with a forecast and a chance each."""
 
 
 def assert_readable(stage):
     notes = [note for note in stage.ui.notes if note.kind == "text"]
     text = " ".join(note.text for note in notes)
-    assert len(re.findall(r"[^\W\d_][\w'’-]*", text)) <= MOST_WORDS, text
-    assert len(re.findall(r"\d+(?:[.,\xa0]\d+)*", text)) <= (MOST_IN_WAR if stage.ui.place_of("war.race.0") else MOST_NUMBERS), (
-        text
-    )
+    is_campaign = stage.ui.place_of("play.gauge.tokens") or stage.ui.place_of("ending.0.0")
+    words, numbers = MOST_IN_CAMPAIGN if is_campaign else (MOST_WORDS, MOST_NUMBERS)
+    assert len(re.findall(r"[^\W\d_][\w'’-]*", text)) <= words, text
+    assert len(re.findall(r"\d+(?:[.,\xa0]\d+)*", text)) <= (MOST_IN_WAR if stage.ui.place_of("war.race.0") else numbers), text
     spoilt = [
         note for note in notes if note.state == CUT or note.box.h < LEAST_LINE or note.box.within(stage.ui.screen) != note.box
     ]

@@ -103,7 +103,8 @@ def _ballot_effects(seen: Campaign, appeal: Appeal, option: str) -> Iterator[Eff
     language, token = names.language, seen.say(seen.tokens.one)
     odds = odds_words(TROOPS_GO, ballot.passes, language)
     if ballot.lent and ballot.passes > 0.0:
-        lends = "If troops go, you lend {token}" if option == "yes" else "If troops go, you must still lend {token}"
+        lends = translatable("If troops go, you lend {token}")
+        lends = lends if option == "yes" else translatable("If troops go, you must still lend {token}")
         yield Effect(translate(lends, language, token=token), "bad", is_story=True)
     elif option == "yes" and not seen.at_home():
         yield Effect(translate("You have nothing left to send", language), "bad", is_story=True)

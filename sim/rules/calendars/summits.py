@@ -199,7 +199,7 @@ def review_summit(world: WorldRows, setting: SettingRows) -> None:
 def rough_safety(world: WorldRows, setting: SettingRows) -> float:
     """Return the computer's measure of a position: the chance of troops, more if they are quick, and the defenders at home."""
     quick = units_for(world, setting, world.now[0].focus, world.calendar[0].state)[0]
-    return chance_of_rescue(world, setting) * quick + tokens_at_home(world) * setting.calendar_plan[0].token_share
+    return 0.5 * (1.0 + quick) * chance_of_rescue(world, setting) + tokens_at_home(world) * setting.calendar_plan[0].token_share
 
 
 @rule

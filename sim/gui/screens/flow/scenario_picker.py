@@ -255,8 +255,9 @@ class ScenarioPicker:
     def _draw_length(self, ui: Ui, scenario: Scenario, box: Box) -> None:
         if scenario.calendar is not None and scenario.calendar.state in self.people:
             self.length = LENGTHS[0]
-            end = "The game ends with its last act." if scenario.calendar.plates else "The game ends with its announced crisis."
-            draw_text(ui, box.inset(0.0, 6.0), translate(end), 15, ui.colours.second)
+            is_campaign = bool(scenario.calendar.plates)
+            end = translate("The game ends with its last act." if is_campaign else "The game ends with its announced crisis.")
+            draw_text(ui, box.inset(0.0, 6.0), end, 15, ui.colours.second)
             return
         ends = [last_day(scenario, bookmarks_of(scenario)[self.chosen], length) for length in LENGTHS]
         lengths = {end: LENGTHS[ends.index(end)] for end in ends}  # the scenario's end may make some identical

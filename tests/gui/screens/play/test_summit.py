@@ -1,0 +1,113 @@
+"""A campaign of reforms in the window: its summits by keyboard, its acts, and its ending."""
+
+import pytest
+from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_question  # noqa: F401
+
+from sim.game.forecasting import act_rehearsals
+from sim.game.session import Game
+from sim.game.turns.baselines import judgement
+from sim.game.view.summit import Summit
+from sim.gui.screens.flow.charter_ending import CharterEnding
+from sim.gui.screens.flow.charter_halves import headline_of
+from sim.gui.screens.flow.ending import Ending
+from sim.gui.screens.flow.game_screen import GameScreen
+from sim.gui.screens.inspectors.handbook import calendar_rules
+
+pytestmark = pytest.mark.extended
+
+
+@pytest.fixture(autouse=True)
+def few_rehearsals(monkeypatch):
+    monkeypatch.setattr(act_rehearsals, "REHEARSALS", 16)
+
+
+def campaign(seed, **settings):
+    return seated(Game.start("kyrgyzstan-campaign", seed, {"KGZ": "person"}, bookmark="six-battalions"), **settings)
+
+
+@pytest.mark.parametrize(("seed", "language"), [(3, "en"), (4, "ru"), (8, "ru")])
+def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(seed, language):
+    (stage, screen), beats = campaign(seed, language=language), []
+
+    def check(stage):
+        assert_readable(stage)
+        beats.append(screen.round.beats[screen.beat])
+
+    for prompt in prompts(stage, screen, check):
+        for id in prompt.pages[0].previews if prompt.summit else [""]:
+            if id:
+                screen.summit.shown = id
+            stage.step()
+            assert_readable(stage)
+        assert sum(note.id.startswith("play.answer.") for note in stage.ui.notes) <= 3
+        screen.answer(judgement(screen.table).id)
+    stage.step()
+    assert_readable(stage)
+    ending, seen = stage.app.top, Summit(screen.game, "KGZ")
+    assert isinstance(ending, CharterEnding) and ending.verdict.own.kept == seen.results()[-1].kept
+    for result in seen.results():
+        own = [beat for beat in beats if beat.crisis == result.serial]
+        assert "fighting" in [beat.name for beat in own] and own[-1].stage.aftermath[0].level == result.kept / 100
+        assert seen.say(result.crisis.title) in [beat.stage.card.title for beat in beats]
+    stage.app.close()
+
+
+def test_the_keyboard_reaches_every_step_and_the_table_shows_its_opponents():
+    stage, screen = campaign(3)
+    to_the_question(stage, screen)
+    seen, other = (
+        Summit(screen.game, "KGZ"),
+        next(one for one in screen.summit.page.plates[0].chips[1:] if one not in screen.summit.offered),
+    )
+    id = f"play.step.0.{screen.summit.page.plates[0].chips.index(other)}"
+    for _ in range(40):
+        if stage.ui.focus != id:
+            stage.key("right" if (stage.ui.focus or "").startswith("play.step.") else "tab")
+    stage.key("return")
+    stage.step()
+    reform = next(one for one in map(seen.reform, range(2)) if other.move.endswith(one.id))
+    seats = screen.round.prompt.pages[0].previews[screen.summit.shown].seats
+    assert screen.summit.offered[0] == other and {seat.state for seat in seats if seat.demand} == {*reform.opponents} != set()
+    stage.key("1")
+    assert seen.tabled == reform.index
+    stage.app.close()
+
+
+def test_without_a_reform_the_ending_has_two_equal_halves_and_leads_back_to_the_last_act():
+    stage, screen = campaign(2)
+    for _ in prompts(stage, screen, check=lambda stage: None):
+        pass
+    stage.step()
+    verdict = stage.app.top.verdict
+    assert verdict.own[2:] == verdict.first[2:] and verdict.ministers == screen.game.score("KGZ")
+    assert "began with" in headline_of(verdict, "Osh")
+    assert "would have done better" in headline_of(verdict._replace(own=verdict.own._replace(chips=(), kept=-1.0)), "Osh")
+    assert [record.best for record in stage.app.settings.records.values()] == [pytest.approx(verdict.ministers)]
+    stage.step(seconds=2.0)
+    stage.click("ending.rewind")
+    stage.step()
+    stage.key("space")
+    to_the_question(stage, screen)
+    assert screen.round.prompt.summit and screen.game.today.year == 2017
+    stage.app.close()
+
+
+def test_the_full_map_the_rules_and_the_history_so_far_open_at_a_summit():
+    stage, screen = campaign(3)
+    next(
+        prompt
+        for prompt in prompts(stage, screen)
+        if screen.answer(judgement(screen.table).id) or prompt.question.day.year > 2010
+    )
+    to_the_question(stage, screen)
+    assert "5 points" in dict(calendar_rules(screen.view))["You keep"]
+    stage.click("play.map")
+    assert isinstance(stage.app.top, GameScreen)
+    for panel in ("history", "actions", "handbook"):
+        screen.view.open(panel)
+        stage.step()
+    stage.app.push(ending := Ending(stage.app, screen.game))
+    ending.wait()
+    stage.step()
+    assert not ending.fault
+    stage.app.close()
