@@ -48,11 +48,11 @@ events:
   crossing:
     title: Ostia crosses the river
     at: 2001-06-04
-    crisis: {kind: border_clash, target: SUD, by: OST, delimited: false, intensity: 0.6, men: 4500, holders: 3000}
+    crisis: {kind: aggression, target: SUD, by: OST, delimited: false, intensity: 0.6, men: 6000, holders: 3000}
   rising:
     title: The hills rise
     at: 2001-07-02
-    crisis: {kind: insurgency, target: SUD, intensity: 0.6, men: 4500, holders: 3000}
+    crisis: {kind: insurgency, target: SUD, aim: land, intensity: 0.6, men: 6000, troops: regulars, holders: 3000}
 
 calendar:
   state: SUD

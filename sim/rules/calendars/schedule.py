@@ -207,7 +207,8 @@ def advance_calendar(world: WorldRows, setting: SettingRows) -> None:
                 answer_for_government(world, setting, question)
             settle(world, setting, question)
         take_due_steps(world, setting, today + 1)
-        if not is_last_day or pending_decision(world) < 0:
+        question = pending_decision(world)
+        if question < 0 or (world.decisions[question].deadline > today and not is_last_day):
             break
     if calendar.chapter >= 0:
         answer_in_chapter(world, setting)

@@ -60,6 +60,7 @@ def _expand_voting(written: MergedSource, path: KeyPath, effect: dict[str, Any])
     if (rule := rule_for(effect["voting"])) is None:
         return [unknown_rule(written, (*path, "voting"))]
     changes = effect.setdefault("set", {})
-    changes["votes"] = {matter: {"rule": rule} for matter in CRISIS_MATTERS} | as_mapping(changes.get("votes"))
+    votes = changes["votes"] = {matter: {} for matter in CRISIS_MATTERS} | as_mapping(changes.get("votes"))
+    votes |= {matter: {"rule": rule} | votes[matter] for matter in CRISIS_MATTERS if isinstance(votes[matter], dict)}
     del effect["voting"]
     return []
