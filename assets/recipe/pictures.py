@@ -10,6 +10,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from datetime import date
+from functools import partial
 from pathlib import Path
 from unittest.mock import patch
 
@@ -40,6 +42,8 @@ PICTURES = {
     "month": screenshot.ScreenshotRequest("real-timeline", 3, panel="table:six-signatures"),
     "tutorial": screenshot.ScreenshotRequest("first-appeal", panel="tutorial:1"),
     "verdict": screenshot.ScreenshotRequest("armenia-2021", panel="verdict"),
+    "summit": screenshot.ScreenshotRequest("kyrgyzstan-campaign", panel="table"),
+    "charter-ending": screenshot.ScreenshotRequest("kyrgyzstan-campaign", panel="verdict"),
 }
 """What is drawn, by the name of its file."""
 
@@ -49,7 +53,15 @@ def played() -> Game:
     return Table.start("armenia-2021", "ARM", "one-brigade", 1).play_out(judgement).game
 
 
-GAMES = {"verdict": played}
+def campaign(until: date = date.max) -> Game:
+    """Return Kyrgyzstan's campaign, played by the best forecasts up to the first question from a day on."""
+    table = Table.start("kyrgyzstan-campaign", "KGZ", "six-battalions", 3)
+    while table.question is not None and table.question.day < until:
+        table.play(judgement(table))
+    return table.game
+
+
+GAMES = {"verdict": played, "summit": partial(campaign, date(2011, 1, 1)), "charter-ending": campaign}
 
 
 def draw_batch(name: str, file: Path) -> None:

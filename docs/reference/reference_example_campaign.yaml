@@ -74,11 +74,17 @@ calendar:
   acts:
     - steps:
         - summit: {day: 2001-01-01, title: The winter summit}
-        - appeal: {event: raid, label: Westby, title: Westmark is attacked, text: It asks for soldiers.}
+        - appeal: {event: raid, label: Westby, title: Westmark is attacked, text: It needs men.}
         - summit: {day: 2001-04-02, title: The spring summit}
       crises:
-        - {event: crossing, label: The river, title: Ostia will cross in June, text: It calls the river its own.}
-        - {event: rising, label: The hills, title: The hills will rise in July, text: The clans are buying rifles.}
+        - event: crossing
+          label: The river
+          title: Ostia will cross in June
+          text: It calls the river its own.
+        - event: rising
+          label: The hills
+          title: The hills will rise in July
+          text: The clans are buying rifles.
 
 bookmarks:
   charter:

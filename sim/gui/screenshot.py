@@ -18,6 +18,7 @@ from sim.game.watch.played import PlayedStory
 from sim.gui.app import App
 from sim.gui.date_format import format_day
 from sim.gui.picture_file import save_picture
+from sim.gui.screens.flow.charter_ending import CharterEnding, campaign_finished_by
 from sim.gui.screens.flow.ending import Ending, ending_of
 from sim.gui.screens.flow.game_screen import GameScreen
 from sim.gui.screens.flow.main_menu import OpeningScreen
@@ -146,7 +147,9 @@ def show_ending(app: App, wanted: ScreenshotRequest, about: str) -> None:
         game = game_of(wanted)
     if game.failure is not None:
         raise ValueError(game.failure.text)
-    app.push(ending := Ending(app, game, page="changes" if wanted.name == "comparison" else "score"))
+    seat = "" if wanted.name == "comparison" else campaign_finished_by(game)
+    page = "changes" if wanted.name == "comparison" else "score"
+    app.push(ending := CharterEnding(app, game, seat) if seat else Ending(app, game, page=page))
     ending.wait()
 
 

@@ -21,8 +21,8 @@ from sim.gui.screens.flow.loading import Loading
 from sim.gui.screens.flow.main_menu import OpeningScreen
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.screens.play.header import draw_player, header_of
+from sim.gui.screens.play.plates import chip_boxes, draw_chip
 from sim.gui.screens.play.screen import UNREAD
-from sim.gui.screens.play.summit_page import chip_boxes, draw_chip
 from sim.gui.screens.scene.backdrop import Backdrop
 from sim.gui.screens.scene.controls import Control, draw_corner
 from sim.gui.screens.scene.drawing import EDGE, HEADER
@@ -160,3 +160,8 @@ class CharterEnding:
 
     def _go_home(self) -> None:
         self.app.home(OpeningScreen(self.app))
+
+
+def campaign_finished_by(game: Game) -> str:
+    """Return the player whose campaign is complete, or ""."""
+    return next((seat for seat in game.seats.people if (seen := Campaign(game, seat)).exists and seen.is_complete), "")

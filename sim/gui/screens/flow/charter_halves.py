@@ -9,7 +9,7 @@ from sim.game.view.campaign import Campaign
 from sim.game.watch.played import PlayedStory
 from sim.gui.i18n import translate
 from sim.gui.kit.tooltips import Tip
-from sim.gui.screens.play.summit_page import Chip, plates_of
+from sim.gui.screens.play.plates import Chip, plates_of
 from sim.gui.screens.scene.stage import Block, Stage, Stance
 from sim.gui.screens.watch.crisis_scene import CrisisScene
 from sim.gui.screens.watch.fighting import fighting_beat, mornings_of

@@ -15,7 +15,6 @@ from sim.game.review.calendar_review import CalendarReview, graded_seat
 from sim.game.session import Game
 from sim.game.storage.copies import copy_of, restarted
 from sim.game.storage.replay_after_edit import replay_in_current_scenario
-from sim.game.view.campaign import Campaign
 from sim.game.view.situation import goal_text
 from sim.gui.background import start_background_thread
 from sim.gui.game_reader import GameQueries
@@ -26,7 +25,7 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.widgets import button
 from sim.gui.screens.common.card_text import scenario_text
 from sim.gui.screens.flow.briefing import Briefing
-from sim.gui.screens.flow.charter_ending import CharterEnding
+from sim.gui.screens.flow.charter_ending import CharterEnding, campaign_finished_by
 from sim.gui.screens.flow.ending_briefs import calendar_brief, campaign_brief
 from sim.gui.screens.flow.ending_changes import ICONS, Change, change_card, changes_of
 from sim.gui.screens.flow.ending_fall import fall_stage, turning_points
@@ -329,9 +328,8 @@ def ending_of(app: "App", game: Game) -> Ending | CharterEnding | FailureScreen:
     """Return the report of a failed simulation, or else the ending. If no player is in office, it opens on the last fall."""
     if game.failure is not None:
         return FailureScreen(app, game, game.failure)
-    for seat in game.seats.people if game.is_calendar_over else ():
-        if (seen := Campaign(game, seat)).exists and seen.is_complete:
-            return CharterEnding(app, game, seat)
+    if seat := campaign_finished_by(game):
+        return CharterEnding(app, game, seat)
     falls = [(fall.day, state) for state, cabinet in game.cabinets.items() if (fall := cabinet.ledger.fallen) is not None]
     if falls and game.is_settled and not game.is_calendar_over:
         return Ending(app, game, max(falls)[1], "fall")

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 
 from sim.game.battles.war_plans import WarPlans
 from sim.game.briefs.calendars import NOTICED
@@ -21,6 +21,7 @@ from sim.gui.kit.tooltips import Tip
 from sim.gui.place_names import towns_in, translate_place
 from sim.gui.portrait_choice import face_of, local_face
 from sim.gui.screens.play.answers import Tile, count_words
+from sim.gui.screens.play.plates import SummitPage
 from sim.gui.screens.play.war_page import previews_of, turning_point_stage
 from sim.gui.screens.scene.chamber import Chamber
 from sim.gui.screens.scene.roll_call import without_long_remarks
@@ -31,9 +32,6 @@ from sim.narration.names import sentence_case
 from sim.rules.orders.prices import open_crisis_index
 from sim.rules.vocab.contingents import CAVEATS
 from sim.rules.vocab.theatre import HOLDER
-
-if TYPE_CHECKING:
-    from sim.gui.screens.play.summit_page import SummitPage
 
 REASON_WORDS = 24
 """The room for the members' reasons beside a row of answers."""
@@ -64,7 +62,7 @@ class Prompt(NamedTuple):
     partners: frozenset[str]
     plans: WarPlans | None = None
     """What can be decided, if it is a turning point of a fight. Its partners are then the player's units."""
-    summit: "SummitPage | None" = None
+    summit: SummitPage | None = None
     """The plates, if it is the choice of a step at a campaign's summit."""
 
 

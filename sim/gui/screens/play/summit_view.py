@@ -9,9 +9,9 @@ from sim.gui.kit.core import Ui
 from sim.gui.kit.tooltips import Tip
 from sim.gui.kit.widgets import explain
 from sim.gui.screens.play.answers import GAP, draw_tiles, tile_in_view
+from sim.gui.screens.play.plates import Chip, Plate, SummitPage, chip_boxes, draw_chip
 from sim.gui.screens.play.prompts import Prompt
 from sim.gui.screens.play.question_view import FOOT, HEADING, TILES, Host
-from sim.gui.screens.play.summit_page import Chip, Plate, SummitPage, chip_boxes, draw_chip
 from sim.gui.screens.scene.controls import Control, draw_row, width_of
 from sim.gui.screens.scene.drawing import EDGE
 
