@@ -1,5 +1,6 @@
 """Cut the examples of the format reference out of three scenarios, which together use every kind of mapping."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -50,4 +51,5 @@ def _cut(lines: list[str], node: yaml.Node, path: KeyPath) -> str:
     while isinstance(last, yaml.CollectionNode) and not last.flow_style:  # a block ends only where the next one begins
         last = last.value[-1][1] if isinstance(last, yaml.MappingNode) else last.value[-1]
     numbers.update(range(node.start_mark.line, last.end_mark.line + 1))
-    return "\n".join(lines[number] for number in sorted(numbers))
+    cut = "\n".join(lines[number] for number in sorted(numbers))
+    return re.sub(r"^( *)- \w+:\n\1  (?=\w)", r"\1- ", cut, flags=re.MULTILINE)  # an item's first key, whose value is cut

@@ -53,20 +53,20 @@ def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(se
 
 
 def test_the_keyboard_reaches_every_step_and_the_table_shows_its_opponents():
-    stage, screen = campaign(1)
+    stage, screen = campaign(3)
     to_the_question(stage, screen)
     seen, page = Summit(screen.game, "KGZ"), screen.summit.page
-    reform = next(one for one in map(seen.reform, range(6)) if one.id == "station")
-    other, id = page.plates[2].chips[2], "play.step.2.2"
-    screen.summit.offered[2] = page.plates[2].chips[1]
+    reform = next(one for one in map(seen.reform, range(6)) if one.id == "border-wars")
+    other, id = page.plates[0].chips[1], "play.step.0.1"
+    screen.summit.offered[0] = page.plates[0].chips[2]
     for _ in range(40):
         if stage.ui.focus != id:
             stage.key("right" if (stage.ui.focus or "").startswith("play.step.") else "tab")
     stage.key("return")
     stage.step()
     seats = screen.round.prompt.pages[0].previews[screen.summit.shown].seats
-    assert screen.summit.offered[2] == other and {seat.state for seat in seats if seat.demand} == {*reform.opponents} != set()
-    stage.key("3")
+    assert screen.summit.offered[0] == other and {seat.state for seat in seats if seat.demand} == {*reform.opponents} != set()
+    stage.key("1")
     assert seen.tabled == reform.index
     stage.app.close()
 
