@@ -319,6 +319,7 @@ def test_a_condition_reads_the_resources(resources, text):
 
 
 OF_CALENDAR = (
+    "tokens(CEL) == 0",  # a calendar without plates has none
     "pledge_kept(base) and pledge_broken(side) and pledge_owed(silence) and motion_passed(observers)",
     "not (pledge_owed(base) or pledge_kept(side) or pledge_broken(silence) or motion_passed(one-veto))",
     "security(CEL) == 100 and office(CEL) == 70 and independence(CEL) == 40",
