@@ -25,7 +25,7 @@ TUTORIAL = "first-appeal"
 CAMPAIGNS = ("siberia", "preserved-ussr")
 """The alternate worlds that the start screen offers beside the real timeline."""
 CAMPAIGN_SEATS = {
-    "real-timeline": ("kyrgyzstan-campaign", "six-battalions", "KGZ"), "siberia": ("siberia", "an-ocean-away", "SIB"),
+    "real-timeline": ("real-timeline", "six-signatures", "RUS"), "siberia": ("siberia", "an-ocean-away", "SIB"),
     "preserved-ussr": ("preserved-ussr", "the-union-that-stayed", "UNI"),
 }  # fmt: skip
 """The scenario, the bookmark and the state of each world's campaign."""

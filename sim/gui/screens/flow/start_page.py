@@ -58,8 +58,8 @@ class World(NamedTuple):
 WORLDS = (
     World(WORLD, "blue", *translatable((
         "History · 1992 to 2024", "The real timeline", "Six states promise to defend each other, and any one of them can veto.",
-        "Kyrgyzstan rebuilds the alliance.",
-    )), 30),
+        "Russia leads a new alliance.",
+    )), 60),
     World("siberia", "good", *translatable((
         "Alternate history · 2009 to 2020", "Siberia",
         "After a nuclear war, the last Soviet state has allies a month away by sea.", "Siberia founds an alliance overseas.",
@@ -102,7 +102,7 @@ class StartPage:
 
 
 def draw_start_page(ui: Ui, opening: StartPage) -> None:
-    """Draw the page. Enter opens the first world's campaign."""
+    """Draw the page. Enter opens the first world's history."""
     c, page = ui.colours, centred(ui.screen, *LARGEST).inset(EDGE, 0.0)
     draw_night(ui)
     emblem(ui, page.x + 30.0, page.y + 62.0, 1.7)
@@ -166,13 +166,13 @@ def _draw_world(ui: Ui, opening: StartPage, world: World, starts: list[FeaturedS
     row = line._replace(y=line.y + 114.0, h=WAY)
     way = Way(f"campaign.{world.id}", "scroll-text", translate("Campaign"), world.minutes, translate(world.campaign))
     scenario, bookmark, state = CAMPAIGN_SEATS[world.id]
-    if _draw_way(ui, way, row, app.settings.records.get(won_on(scenario, bookmark, state)), is_first=world.id == WORLD):
+    if _draw_way(ui, way, row, app.settings.records.get(won_on(scenario, bookmark, state))):
         try:
             app.push(Briefing(app, campaign_start(world.id)))
         except (ScenarioError, ValueError, OSError) as error:
             opening.error = str(error)
     way = Way(f"watch.{world.id}", "eye", translate("Watch"), WATCH_MINUTES, translate("See who comes in each crisis."))
-    if _draw_way(ui, way, row._replace(y=row.y + WAY + 6.0)):
+    if _draw_way(ui, way, row._replace(y=row.y + WAY + 6.0), is_first=world.id == WORLD):
         app.push(watching(app, Setup(world.id), has_seed=False))
     if starts:
         start = _draw_seats(ui, opening, world, starts, line._replace(y=box.bottom - 46.0, h=34.0))

@@ -13,7 +13,7 @@ pytestmark = pytest.mark.extended
 STARTS = [
     *((start.world.id, start.state, start.bookmark) for start in (tutorial_start(), *featured_starts())),
     *((world, state, bookmark) for world, bookmark, state in CAMPAIGN_SEATS.values()),
-    ("real-timeline", "RUS", "six-signatures"),
+    ("kyrgyzstan-campaign", "KGZ", "six-battalions"),
 ]
 
 
