@@ -21,8 +21,8 @@ bookmarks:
     title: "Six Battalions"
     summary: "Rebuild the alliance before rebels and neighbours test it."
     briefing: >-
-      A crisis is coming, and you know which. At two summits you may change one thing in the alliance's charter. Every change has
-      opponents, and they have a price. You have six battalions. Any that you lend, or tie to the alliance, is missing on the day.
+      A crisis is coming, and you know which. At two summits you may change one thing in the alliance's charter. Those who oppose
+      it have a price. You have six battalions. Any that you lend, or tie to the alliance, is missing on the day.
     picture: pass
     difficulty: middling
     generic_cards: false

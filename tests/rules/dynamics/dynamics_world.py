@@ -26,6 +26,7 @@ MONDAY = 737_794
 SIZES = {"S": 7, "O": 2, "K": 8, "X": 2, "C": 6, "P": 4, "D": 64, "M": 3, "U": 2, "B": 2, "Y": 40, "N": 16, "R": 4096,
          "goal_slots": 3, "named_places": 1, "routes": 1, "stocks": 1, "supplies": 1, "budgets": 1, "garrisons": 1,
          "voyage_forces": 1, "voyage_states": 1, "asks": 1, "clauses": 1, "clause_levels": 1, "office_risks": 1,
+         "acts": 1, "appeals": 4, "plate_steps": 1,
          "t": 2, "a": 1, "E": 2, "V": 1, "W": 1, "Z": 1, "F": 49, "c": 1, "J": 1, "w": 1, "f": 1, "o": 1}  # fmt: skip
 SETTING_SIZES = {
     "S": 7,
@@ -34,6 +35,9 @@ SETTING_SIZES = {
     "L": 8,
     "asks": 1,
     "calendar_steps": 1,
+    "appeals": 4,
+    "plate_steps": 1,
+    "announced_crises": 1,
     "clauses": 1,
     "clause_levels": 1,
     "office_risks": 1,
