@@ -113,16 +113,17 @@ class Games:
             self._advance(int(world.now["day"][0]) + (30 if sues_after is None else 1), OF_NOBODY)
         sent = iter(world.chapters["sent"].tolist())
         came = [cases[0 if move not in BALLOTS or next(sent) else -1] for move, cases in zip(moves, previewed, strict=True)]
-        was_refused = world.crises["refused_by"][world.crises["serial"] == world.events["crisis"][plan["event"]]].any()
+        event = setting.crisis_definitions["event"][0]
+        was_refused = world.crises["refused_by"][world.crises["serial"] == world.events["crisis"][event]].any()
         return Result(
             sum(float(outcomes[name]) for name in calendars.OUTCOMES) / 3, float(outcomes["security"]), paid,
-            bool(world.events["granted"][plan["event"]] >= kinds.PEACEKEEPERS and not was_refused),
+            bool(world.events["granted"][event] >= kinds.PEACEKEEPERS and not was_refused),
             float(world.calendar["chance"][0]), tuple(moves), tuple(shown), tuple(came), world.chapters.copy(),
         )  # fmt: skip
 
     def _sue(self, first_day: int) -> None:
         """Decline to appeal, and offer terms from a day on. An order that is not due is refused."""
-        crisis = int(self.space.world.events["crisis"][self.setting.calendar_plan["event"][0]])
+        crisis = int(self.space.world.events["crisis"][self.setting.calendar_event[0]])
         order(self.space, self.setting, self.me, kinds.APPEAL, crisis, kinds.NO_INSTRUMENT)
         if self.space.world.now["day"][0] >= first_day:
             order(self.space, self.setting, self.me, kinds.COMMAND, crisis, theatre.COMMANDS.index("talks"))

@@ -38,14 +38,17 @@ class ChangeTracker:
 
     def follow(self, run: FinishedRun) -> None:
         """Note what became of each change in a run."""
-        rows, names = run.rows, run.start.names
+        rows, names, calendar = run.rows, run.start.names, run.start.scenario.calendar
+        has_plates = bool(calendar and calendar.plates)  # its summits are there to amend the charter
         for change, reversals in self.reversals.items():
             made = rows["serial"][(rows["kind"] == kinds.E_HAPPENED) & (rows["subject"] == names.event(change.event))]
             if change.event is None or len(made):
                 self.made[change] += 1
                 later = rows[rows["serial"] > (made[-1] if change.event else -1)]
                 if len(undoing := later[_contradicts(later, change, names)]):
-                    reversals.append(self._reversal(run, change, undoing[0]))
+                    reversal = self._reversal(run, change, undoing[0])
+                    if not (has_plates and change.subject.kind == "clause" and reversal.event is None):
+                        reversals.append(reversal)
 
     def report(self) -> None:
         """Add a finding for each change that more than half of the runs which made it undo, unless the scenario asks for that."""

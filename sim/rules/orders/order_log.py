@@ -19,7 +19,7 @@ from sim.rules.vocab import kinds
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.layout import Setting
 
-FORMAT = 2
+FORMAT = 3
 ORDER_KEYS = ("day", "by", "state", "kind", "subject", "option", "value", "whom", "organisation")
 EDIT_KEYS = ("day", "by", "kind", "table", "row", "field", "value")
 EDIT_KIND = kinds.DECISION_KINDS[kinds.EDIT]

@@ -634,7 +634,7 @@ BAD_LOGS = (
     ("{" * 100_000, "not an order log"),
     ("[" * 100_000, "not an order log"),
     ('{"format": 1, "scenario": "", "orders": [], "more": 1}', "nothing else"),
-    ('{"format": 3, "scenario": "", "orders": []}', "format 3"),
+    ('{"format": 4, "scenario": "", "orders": []}', "format 4"),
     ('{"format": 1, "scenario": 7, "orders": []}', "must be a string"),
     ('{"format": 1, "scenario": "", "orders": [7]}', "order 1 is not a mapping"),
     ('{"format": 1, "scenario": "", "orders": [{"kind": "vote", "value": NaN}]}', "NaN is not a number"),
