@@ -229,3 +229,13 @@ def test_a_fallen_government_loses_its_act_and_plays_on(tmp_path):
     table = next(one for one in tables if Summit(one.game, "KGZ").crisis.event == "bishkek_2010").play_out(autopilot)
     first, *later = Summit(table.game, "KGZ").results()
     assert first.kept == 0 and len(later) == 2 and all(one.kept > 0 for one in later)
+
+
+@pytest.mark.parametrize(("by", "left"), [(-2, 4), (-9, 0), (3, 9), (9, 12)])
+def test_an_effect_shifts_the_tokens_within_their_range(tmp_path, by, left):
+    file = tmp_path / "levy.yaml"
+    levy = f"{{at: 2009-06-20, if: 'tokens(KGZ) == 6', do: [{{shift: {{tokens: KGZ, by: {by}}}}}]}}"
+    file.write_text(f"format: 9\nextends: kyrgyzstan-campaign\nevents:\n  levy: {levy}\n", "utf-8")
+    table = Table.start(str(file), "KGZ", "six-battalions", 1)
+    table.play("summit:nothing")
+    assert table.question.move("vote:yes") and Summit(table.game, "KGZ").at_home() == left

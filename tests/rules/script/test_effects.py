@@ -306,6 +306,7 @@ SUBJECTS = {
 
 def test_every_quantity_is_tried():
     declared = {effect.split("{")[1].split(":")[0] for effect, _ in CHANGES.values()}
+    declared.add("tokens")  # only a campaign has them: tests/game/turns/test_reform_campaign.py
     assert {*SUBJECTS, *RESOURCE_SUBJECTS, *declared, "flag"} == {row.name for row in OPCODES if row.group == "quantity"}
 
 
