@@ -107,7 +107,8 @@ def rehearse_act(world: WorldRows, setting: SettingRows, here: Words, origin: Wo
         clear_the_table(world, setting)
         schedule.face_crisis(world, setting)
         apply_effects(world, setting, setting.script[event].effects, event)
-        calendar.due, results[run, IS_HELPED] = now.day, 0.0
+        calendar.due = now.day
+        results[run, IS_HELPED] = 0.0
         schedule_wakeup(world, now.day)
         while calendar.stage == calendars.IN_CRISIS:
             crisis = open_crisis_of(world, event, 0)
