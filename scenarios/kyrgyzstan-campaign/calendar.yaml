@@ -16,7 +16,8 @@ calendar:
       title: "Who decides"
       plain: "Any can veto"
       steps:
-        all-but-one: {label: "All but one", title: "One “no” is not enough", set: {dissent: 1, votes: {use_of_force: {binds: all}}}}
+        all-but-one: {label: "All but one", title: "One “no” is not enough",
+          set: {dissent: 1, votes: {use_of_force: {binds: all}}}}
         majority: {label: "Majority", title: "Let the majority decide", voting: ballot}
     force:
       title: "Where the joint force stands"

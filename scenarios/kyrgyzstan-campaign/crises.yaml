@@ -68,7 +68,8 @@ events:
       places:
         kemin: {kind: town, name: Kemin, at: [75.69, 42.79], worth: 0.15, cover: 1.0, km: 15, status: held}
         tokmok: {kind: town, name: Tokmok, at: [75.3, 42.84], worth: 0.15, cover: 1.3, behind: kemin, km: 30, status: held}
-        ivanovka: {kind: villages, name: Ivanovka, at: [75.08, 42.89], worth: 0.2, cover: 1.6, behind: tokmok, km: 20, status: held}
+        ivanovka: {kind: villages, name: Ivanovka, at: [75.08, 42.89], worth: 0.2, cover: 1.6, behind: tokmok, km: 20,
+          status: held}
         kant: {kind: town, name: Kant, at: [74.85, 42.89], worth: 0.2, cover: 2.0, behind: ivanovka, km: 20, status: held}
         bishkek: {kind: city, name: Bishkek, at: [74.6, 42.87], worth: 0.3, cover: 2.5, behind: kant, km: 20, status: held}
     source: "the rising of April 2010, slowed from two days to weeks and given a front"
@@ -94,9 +95,12 @@ events:
       holders: 3000
       places:
         ak-sai: {kind: villages, name: Ak-Sai, at: [70.57, 39.91], worth: 0.15, cover: 1.0, km: 8, status: held}
-        kok-tash: {kind: villages, name: Kok-Tash, at: [70.62, 39.97], worth: 0.15, cover: 1.3, behind: ak-sai, km: 10, status: held}
-        samarkandek: {kind: villages, name: Samarkandek, at: [70.66, 40.02], worth: 0.2, cover: 1.6, behind: kok-tash, km: 12, status: held}
-        bujum: {kind: villages, name: Bujum, at: [70.76, 40.03], worth: 0.2, cover: 2.0, behind: samarkandek, km: 14, status: held}
+        kok-tash: {kind: villages, name: Kok-Tash, at: [70.62, 39.97], worth: 0.15, cover: 1.3, behind: ak-sai, km: 10,
+          status: held}
+        samarkandek: {kind: villages, name: Samarkandek, at: [70.66, 40.02], worth: 0.2, cover: 1.6, behind: kok-tash, km: 12,
+          status: held}
+        bujum: {kind: villages, name: Bujum, at: [70.76, 40.03], worth: 0.2, cover: 2.0, behind: samarkandek, km: 14,
+          status: held}
         batken: {kind: town, name: Batken, at: [70.82, 40.06], worth: 0.3, cover: 2.5, behind: bujum, km: 14, status: held}
     source: "invented"
 
@@ -192,9 +196,12 @@ events:
       holders: 3000
       places:
         tamdyk: {kind: villages, name: Tamdyk, at: [70.7, 39.84], worth: 0.15, cover: 1.0, km: 8, status: held}
-        kapchygai: {kind: villages, name: Kapchygai, at: [70.62, 39.87], worth: 0.15, cover: 1.3, behind: tamdyk, km: 10, status: held}
-        uch-dobo: {kind: villages, name: Uch-Dobo, at: [70.55, 39.95], worth: 0.2, cover: 1.6, behind: kapchygai, km: 10, status: held}
-        kok-tash: {kind: villages, name: Kok-Tash, at: [70.62, 39.97], worth: 0.2, cover: 2.0, behind: uch-dobo, km: 12, status: held}
+        kapchygai: {kind: villages, name: Kapchygai, at: [70.62, 39.87], worth: 0.15, cover: 1.3, behind: tamdyk, km: 10,
+          status: held}
+        uch-dobo: {kind: villages, name: Uch-Dobo, at: [70.55, 39.95], worth: 0.2, cover: 1.6, behind: kapchygai, km: 10,
+          status: held}
+        kok-tash: {kind: villages, name: Kok-Tash, at: [70.62, 39.97], worth: 0.2, cover: 2.0, behind: uch-dobo, km: 12,
+          status: held}
         ak-sai: {kind: town, name: Ak-Sai, at: [70.57, 39.91], worth: 0.3, cover: 2.5, behind: kok-tash, km: 12, status: held}
     source: "the clash of January 2014, much enlarged"
 
@@ -243,8 +250,10 @@ events:
       holders: 3000
       places:
         zardaly: {kind: pass, name: Zardaly, at: [70.98, 39.66], worth: 0.15, cover: 1.0, km: 12, status: held}
-        kyshtut: {kind: villages, name: Kyshtut, at: [71.0, 39.87], worth: 0.15, cover: 1.3, behind: zardaly, km: 22, status: held}
-        kara-bulak: {kind: villages, name: Kara-Bulak, at: [70.88, 39.95], worth: 0.2, cover: 1.6, behind: kyshtut, km: 14, status: held}
+        kyshtut: {kind: villages, name: Kyshtut, at: [71.0, 39.87], worth: 0.15, cover: 1.3, behind: zardaly, km: 22,
+          status: held}
+        kara-bulak: {kind: villages, name: Kara-Bulak, at: [70.88, 39.95], worth: 0.2, cover: 1.6, behind: kyshtut, km: 14,
+          status: held}
         bujum: {kind: villages, name: Bujum, at: [70.76, 40.03], worth: 0.2, cover: 2.0, behind: kara-bulak, km: 12, status: held}
         batken: {kind: town, name: Batken, at: [70.82, 40.06], worth: 0.3, cover: 2.5, behind: bujum, km: 10, status: held}
     source: "invented, after the raids of 1999 and 2000"
@@ -313,7 +322,8 @@ events:
       places:
         kemin: {kind: town, name: Kemin, at: [75.69, 42.79], worth: 0.15, cover: 1.0, km: 15, status: held}
         tokmok: {kind: town, name: Tokmok, at: [75.3, 42.84], worth: 0.15, cover: 1.3, behind: kemin, km: 30, status: held}
-        ivanovka: {kind: villages, name: Ivanovka, at: [75.08, 42.89], worth: 0.2, cover: 1.6, behind: tokmok, km: 20, status: held}
+        ivanovka: {kind: villages, name: Ivanovka, at: [75.08, 42.89], worth: 0.2, cover: 1.6, behind: tokmok, km: 20,
+          status: held}
         kant: {kind: town, name: Kant, at: [74.85, 42.89], worth: 0.2, cover: 2.0, behind: ivanovka, km: 20, status: held}
         bishkek: {kind: city, name: Bishkek, at: [74.6, 42.87], worth: 0.3, cover: 2.5, behind: kant, km: 20, status: held}
     source: "the rising of October 2020, slowed from days to weeks and given a front"
@@ -364,8 +374,11 @@ events:
       holders: 3000
       places:
         ak-sai: {kind: villages, name: Ak-Sai, at: [70.57, 39.91], worth: 0.15, cover: 1.0, km: 8, status: held}
-        kok-tash: {kind: villages, name: Kok-Tash, at: [70.62, 39.97], worth: 0.15, cover: 1.3, behind: ak-sai, km: 10, status: held}
-        samarkandek: {kind: villages, name: Samarkandek, at: [70.66, 40.02], worth: 0.2, cover: 1.6, behind: kok-tash, km: 12, status: held}
-        bujum: {kind: villages, name: Bujum, at: [70.76, 40.03], worth: 0.2, cover: 2.0, behind: samarkandek, km: 14, status: held}
+        kok-tash: {kind: villages, name: Kok-Tash, at: [70.62, 39.97], worth: 0.15, cover: 1.3, behind: ak-sai, km: 10,
+          status: held}
+        samarkandek: {kind: villages, name: Samarkandek, at: [70.66, 40.02], worth: 0.2, cover: 1.6, behind: kok-tash, km: 12,
+          status: held}
+        bujum: {kind: villages, name: Bujum, at: [70.76, 40.03], worth: 0.2, cover: 2.0, behind: samarkandek, km: 14,
+          status: held}
         batken: {kind: town, name: Batken, at: [70.82, 40.06], worth: 0.3, cover: 2.5, behind: bujum, km: 14, status: held}
     source: "the war of September 2022, with an open end"
