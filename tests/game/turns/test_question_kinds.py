@@ -16,6 +16,7 @@ STARTS = [
     ("armenia-2021", "ARM", "one-brigade"),
     ("armenia-2020", "ARM", "ceasefire"),
     ("real-timeline", "KAZ", "bloody-january"),
+    ("kyrgyzstan-campaign", "KGZ", "six-battalions", 1),
 ]
 
 
