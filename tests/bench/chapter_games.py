@@ -123,7 +123,7 @@ class Games:
 
     def _sue(self, first_day: int) -> None:
         """Decline to appeal, and offer terms from a day on. An order that is not due is refused."""
-        crisis = int(self.space.world.events["crisis"][self.setting.calendar_event[0]])
+        crisis = int(self.space.world.events["crisis"][self.setting.crisis_definitions["event"][0]])
         order(self.space, self.setting, self.me, kinds.APPEAL, crisis, kinds.NO_INSTRUMENT)
         if self.space.world.now["day"][0] >= first_day:
             order(self.space, self.setting, self.me, kinds.COMMAND, crisis, theatre.COMMANDS.index("talks"))
