@@ -18,8 +18,8 @@ TOKENS = ("consultation", "statement", "mission")
 def is_grave(game: Game, seat: str, serial: int) -> bool:
     """Return whether a motion is on troops or their claim, or binds or concerns the seat, or changes the alliance and may pass.
 
-    So is the first vote in another state's crisis. Ministers answer the lesser measures after it, and routine business. They
-    also answer what `_changes_little`.
+    So is the first vote in another state's crisis, or in its own if a goal depends on it. Ministers answer the lesser measures
+    after it, and routine business. They also answer what `_changes_little`.
     """
     if open_motion_index(game.space, serial) < 0:
         return False
@@ -34,12 +34,20 @@ def is_grave(game: Game, seat: str, serial: int) -> bool:
     if motion.business == deals.RENEWAL:
         return _is_grave_renewal(game, place, fork)
     if motion.crisis > 0:
-        is_first = place != motion.target and not any(one.votes for one in game.rulings if one.crisis == motion.crisis)
-        return is_first or motion.instrument in kinds.TROOPS
+        is_first = not any(one.votes for one in game.rulings if one.crisis == motion.crisis)
+        return motion.instrument in kinds.TROOPS or (is_first and (place != motion.target or _is_goal_in_doubt(game, seat, fork)))
     if motion.proposer >= 0 and game.names.states[motion.proposer] in game.seats.people:
         return True
     is_routine = motion.business not in (deals.NO_BUSINESS, deals.AMENDMENT)
     return not is_routine and fork.chance({place: kinds.YES}, DRAWS) >= DOUBTFUL
+
+
+def _is_goal_in_doubt(game: Game, seat: str, fork: MotionFork) -> bool:
+    """Return whether the help that a seat has asked for bears on a goal, and may be refused unless it bargains."""
+    motion = fork.proposal
+    if not GoalEffects(game, seat).of_help(int(motion.crisis), kinds.INSTRUMENTS[motion.instrument]):
+        return False
+    return fork.chance({game.names.state(seat): kinds.YES}, DRAWS) <= 1.0 - DOUBTFUL
 
 
 def _is_grave_renewal(game: Game, place: int, fork: MotionFork) -> bool:

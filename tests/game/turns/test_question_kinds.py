@@ -123,3 +123,11 @@ def test_a_peace_names_every_place_that_it_leaves_to_the_enemy():
                         assert all(name in terms for name in (*ceded, *lost)), (start, seed, terms)
                 table.play(question.answers[question.kind == "plan"])
     assert made >= 3
+
+
+def test_a_seat_can_bargain_for_the_supplies_on_which_its_goal_depends():
+    table = Table.start("real-timeline", "ARM", "forty-four-days", 1, ("hand", "card", "decision", "vote"))
+    while table.question.kind != "decision":
+        table.play("pass")
+    table.play(next(move for move in table.question.answers if move.id.endswith(":aid")))
+    assert table.question.facts["motion"]["instrument"] == "material_aid" and table.question.move("lobby:RUS")
