@@ -20,26 +20,19 @@ from sim.gui.i18n import translate
 from sim.gui.screens.play import news
 from sim.gui.screens.play.answers import count_words
 from sim.gui.screens.play.appeal_news import AppealNews, with_memories
+from sim.gui.screens.play.beat_queue import BeatQueue
 from sim.gui.screens.play.campaign_news import NEWS, CampaignNews
 from sim.gui.screens.play.fight_news import FightNews, cut_short
 from sim.gui.screens.play.meter_news import NOTABLE, Shift, record_meters, shifts_between, shifts_block
 from sim.gui.screens.play.notices import in_pages, notices
 from sim.gui.screens.play.prompts import Page, stage_of
 from sim.gui.screens.scene.stage import Block
-from sim.gui.screens.watch.beats import (
-    APPEAL,
-    BRIDGE,
-    DEPLOYMENT,
-    FIGHTING,
-    OUTCOME,
-    ROLL_CALL,
-    Beat,
-)
+from sim.gui.screens.watch.beats import BRIDGE, DEPLOYMENT, FIGHTING, OUTCOME, ROLL_CALL, Beat
 from sim.gui.screens.watch.bridges import bridge_between
 from sim.gui.screens.watch.episode_beats import EpisodeBeats
 from sim.gui.screens.watch.fighting import LostLand
 from sim.gui.screens.watch.vote import is_contested_renewal, roll_call_of
-from sim.narration.crises import ADOPTED, CrisisRecord, has_stands, is_about_troops
+from sim.narration.crises import CrisisRecord, has_stands
 from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
 from sim.rules.vocab.cards import LEVELS
@@ -48,8 +41,6 @@ HEADLINE_WORDS, ASIDE_WORDS = 20, 26
 """The room beside a card for the scenario's events, or else for a result."""
 LINE_WORDS = 10
 """The room beside any question for a single line of news."""
-PATIENCE = 7
-"""Days after which a crisis is shown without waiting for a late appeal."""
 
 
 class Report(NamedTuple):
@@ -83,12 +74,7 @@ class Narration:
             self.fights.seats[entry["subject"]] = entry["state"]
         self._motions: set[int] = set()
         """The serials of the motions that were put to a player."""
-        self._shown: set[tuple[int, str]] = set()
-        """The beats that need not be shown any more, by the serial of their crisis."""
-        self._forces = {episode.serial: _forces_of(episode) for episode in self.story.episodes}
-        """What each crisis's deployment has shown. It is shown again when the other kind of force follows."""
-        self._roll_calls: dict[int, int] = {}
-        """For each crisis, the appeal whose roll call has been shown. A second appeal has its own."""
+        self._queue = BeatQueue(game, self.story)
         self._results = {state: len(cabinet.ledger.told) for state, cabinet in game.cabinets.items()}
         self._goals = {key for key, _ in self._decided_goals()}
         self._asked: tuple[str, int, int] | None = None
@@ -104,12 +90,10 @@ class Narration:
         """The question that the last report led up to."""
         summits = (Summit(game, seat) for seat in game.seats.people)
         self._campaign = next((CampaignNews(seen) for seen in summits if seen.exists), None)
-        for episode in self.story.episodes:
-            self._shown |= {(episode.serial, name) for name in self._due(episode)}
 
     def note(self, question: Question) -> None:
         """Note a question that is being put. It stands in for its crisis's appeal, and its vote will be shown."""
-        self._shown |= {(brief.crisis, APPEAL) for brief in question.briefs}
+        self._queue.skip_appeals(brief.crisis for brief in question.briefs)
         self.story.involved.update(brief.crisis for brief in question.briefs)
         if question.kind == PLAN:
             self.fights.seats[int(question.turn.subject)] = question.seat
@@ -341,14 +325,7 @@ class Narration:
                 beat = beat if self._campaign is None else self._campaign.as_summit_vote(beat, int(vote.ruling.serial))
                 beats.append(self._with_answer(beat, answer, -1, int(vote.ruling.serial)))
         for episode in story.episodes:
-            if self._forces.get(episode.serial) != _forces_of(episode):
-                self._forces[episode.serial] = _forces_of(episode)
-                self._shown.discard((episode.serial, DEPLOYMENT))
-            if self._roll_calls.setdefault(episode.serial, _attempt_of(episode)) < _attempt_of(episode):
-                self._roll_calls[episode.serial] = _attempt_of(episode)
-                self._shown.discard((episode.serial, ROLL_CALL))
-            if due := [name for name in self._due(episode) if (episode.serial, name) not in self._shown]:
-                self._shown |= {(episode.serial, name) for name in due}
+            if due := self._queue.take(story, episode):
                 if episode.roll_call is not None and episode.roll_call.ruling.serial in self._motions:
                     due = [name for name in due if name != ROLL_CALL]
                 due = [name for name in due if name != self._superfluous(episode, due)]
@@ -367,33 +344,6 @@ class Narration:
         if calendar.stage != "open" and episode.serial == calendar.crisis():
             return OUTCOME if game.is_over and account_of(game, seat) else ""
         return DEPLOYMENT if calendar.entry.appeals else ""  # the outcome says who came
-
-    def _due(self, episode: CrisisRecord) -> Iterator[str]:
-        """Yield the beats of a crisis that later days can no longer change."""
-        today, motions = self.game.day, self.game.space.world.proposals
-        is_over = episode.ending is not None or self.game.is_over
-        is_heard = not ((motions["stage"] == kinds.PROPOSAL_OPEN) & (motions["crisis"] == episode.serial)).any()
-        is_heard |= episode.ending is not None and self.story.is_own(episode)  # the next question may be about its end
-        if is_over or episode.appeal is not None or today > episode.day + PATIENCE:
-            yield APPEAL
-        vote = episode.roll_call
-        is_decided = vote is not None and is_about_troops(vote) and not (vote.ruling.claim and vote.ruling.verdict in ADOPTED)
-        if vote is not None and episode.appeal is not None and not is_about_troops(vote):
-            is_decided = vote.ruling.instrument == episode.appeal["detail"]
-        if vote is not None and (is_heard or is_decided):
-            yield ROLL_CALL
-        if episode.helpers:
-            yield DEPLOYMENT
-        if episode.ending is not None and is_heard:
-            yield OUTCOME
-
-
-def _forces_of(episode: CrisisRecord) -> tuple[bool, bool]:
-    return bool(episode.contingents), episode.own_help is not None
-
-
-def _attempt_of(episode: CrisisRecord) -> int:
-    return 0 if episode.roll_call is None else int(episode.roll_call.ruling.attempt)
 
 
 def _in_sequence(beats: Sequence[Beat], since: int, until: int) -> Iterator[Beat]:
