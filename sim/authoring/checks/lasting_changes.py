@@ -10,6 +10,7 @@ from sim.authoring.checks.exits import EXITS, FinishedRun
 from sim.narration.motions_of_events import applied_effects
 from sim.rules.vocab import kinds
 from sim.rules.world.law import NUMBER
+from sim.rules.world.layout import Setting
 from sim.scenario.lint.changes import Change, own_changes, values_set_by
 from sim.scenario.lint.context import LintContext
 from sim.scenario.lint.passes.undone_changes import remedy_for, report_undone
@@ -38,8 +39,7 @@ class ChangeTracker:
 
     def follow(self, run: FinishedRun) -> None:
         """Note what became of each change in a run."""
-        rows, names, calendar = run.rows, run.start.names, run.start.scenario.calendar
-        has_plates = bool(calendar and calendar.plates)  # its summits are there to amend the charter
+        rows, names, on_plates = run.rows, run.start.names, _clauses_on_plates(run.start.setting)
         for change, reversals in self.reversals.items():
             made = rows["serial"][(rows["kind"] == kinds.E_HAPPENED) & (rows["subject"] == names.event(change.event))]
             if change.event is None or len(made):
@@ -47,7 +47,7 @@ class ChangeTracker:
                 later = rows[rows["serial"] > (made[-1] if change.event else -1)]
                 if len(undoing := later[_contradicts(later, change, names)]):
                     reversal = self._reversal(run, change, undoing[0])
-                    if not (has_plates and change.subject.kind == "clause" and reversal.event is None):
+                    if not (change.subject.kind == "clause" and NUMBER[change.subject.name] in on_plates) or reversal.event:
                         reversals.append(reversal)
 
     def report(self) -> None:
@@ -78,6 +78,12 @@ class ChangeTracker:
 
     def _sets(self, body: EffectBody, change: Change) -> bool:
         return any(subject == change.subject for subject, _ in values_set_by(self.view, body))
+
+
+def _clauses_on_plates(setting: Setting) -> set[int]:
+    """Return the numbers of the clauses that a campaign's summits are there to amend."""
+    steps = zip(setting.step_clauses["clause"].tolist(), setting.step_definitions["clauses"].tolist(), strict=True)
+    return {clause for clauses, used in steps for clause in clauses[:used]}
 
 
 def _contradicts(rows: np.ndarray, change: Change, names: Names) -> np.ndarray:

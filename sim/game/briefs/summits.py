@@ -108,7 +108,7 @@ def _names(seen: Summit, states: Iterable[str]) -> str:
 def _opposition(seen: Summit, reform: Reform) -> Effect:
     language, odds = seen.game.names.language, percent(round(reform.passes, 2))
     if not reform.opponents:
-        return Effect(translate("Nobody objects: {chance} to pass", language, chance=odds))
+        return Effect(translate("Nobody asks a price: {chance} to pass", language, chance=odds))
     return Effect(translate("Unpaid: {chance} to pass", language, chance=odds), "second" if reform.passes >= 0.5 else "bad")
 
 

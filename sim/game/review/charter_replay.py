@@ -1,4 +1,4 @@
-"""A campaign's last crisis twice: as it went, and from the same morning with the same luck under the first charter."""
+"""A campaign's last crisis twice: as it went, and from the same morning with the same seed under the first charter."""
 
 from typing import NamedTuple
 

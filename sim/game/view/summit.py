@@ -117,11 +117,11 @@ class Summit(Campaign):
         return Prospect(*(failed + payment.passes * (passed - failed) for passed, failed in cases))
 
     def _motives(self, before: World, after: World, member: int) -> tuple[Motive, ...]:
-        """Split a member's gain by telling it of one more known risk at a time."""
+        """Split a member's gain by adding one more known risk at a time."""
         cases, gains = before.known_risks["legal_case"].copy(), []
         events = [self.game.names.events[event] for event in before.known_risks["event"][cases > 0]]
-        for told in range(len(events) + 1):
-            before.known_risks["legal_case"] = after.known_risks["legal_case"] = cases * (np.arange(len(cases)) < told)
+        for known in range(len(events) + 1):
+            before.known_risks["legal_case"] = after.known_risks["legal_case"] = cases * (np.arange(len(cases)) < known)
             old, new = (campaign_forecasts.read_terms(world, self.game.setting, member) for world in (before, after))
             gains.append((new[0] - old[0], old[1] - new[1]))
         lasting = Motive("protection", gains[0][0]), Motive("obligations", gains[0][1])

@@ -296,13 +296,13 @@ E_LEADER = event(
 )
 E_ESCALATED = event(
     "clash escalated", "crises",
-    "{who} widens its attack on {whom|nobody}",
+    "{who|the enemy} widens its attack on {whom|nobody}",
     Hook("escalated", "fighting grows", ATTACKER, TARGET),
     detail="crisis",
 )
 E_CEASEFIRE = event(
     "ceasefire", "crises",
-    "{who} and {whom|nobody} cease fire",
+    "{who|the enemy} and {whom|nobody} cease fire",
     Hook("ceasefire", "fighting stops", ATTACKER, TARGET),
     detail="crisis",
 )

@@ -32,7 +32,7 @@ class PlateStepEntry(Strict):
 
     @model_validator(mode="after")
     def _changes_something(self) -> Self:
-        if not self.set.model_fields_set:
+        if not (self.set.model_fields_set or self.covers or self.voting or self.force):  # a faulty charter leaves them unmoved
             raise ValueError("this step changes nothing: write `covers`, `voting`, `force`, or keys of the charter under `set`")
         return self
 

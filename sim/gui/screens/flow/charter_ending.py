@@ -102,7 +102,7 @@ class CharterEnding:
         else:
             headline = headline_of(verdict, self.place)
             ui.text(EDGE, HEADER + 10.0, headline, ui.fitting(headline, 32, page.w, "bold", 18), c.text, "bold", most=page.w)
-            line = self.files.status or translate("The same crisis and the same luck, under two charters.")
+            line = self.files.status or translate("The same crisis and the same dice, under two charters.")
             ui.text(EDGE, HEADER + 54.0, line, 17, c.second, most=page.w)
             titles = translate("Your charter"), translate("The charter of {year}", year=self.seen.entry.opens.year)
             for index, box in enumerate(page.columns(2, GAP)):
