@@ -11,12 +11,10 @@ from collections import Counter
 from functools import partial
 
 import numpy as np
-from campaign_players import NOTHING, PLAYERS, blind, by_rule_of_thumb, play, start
+from campaign_players import NOTHING, PLAYERS, SEARCH_SEEDS, blind, by_rule_of_thumb, play, start
 
 from sim.game.forecasting import act_rehearsals
 from sim.scenario.load import load
-
-SEARCH_SEEDS = 500_000
 
 
 def set_rehearsals(count):

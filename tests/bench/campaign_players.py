@@ -1,6 +1,6 @@
 """Programs that play a campaign of reforms at a `Table`. Each differs from Reader in one habit."""
 
-from functools import cache
+from functools import cache, partial
 from typing import NamedTuple
 
 from sim.game.forecasting.act_rehearsals import prospect_of
@@ -13,6 +13,9 @@ from sim.rules.vocab import calendars, kinds
 from sim.scenario.load import load
 
 NOTHING = "summit:nothing"
+SEARCH_SEEDS = 500_000
+FURTHER = 0.5
+"""The share of a second step's gain on which Planner counts, since that step may fail or have a price."""
 
 
 def summit_of(table):
@@ -84,40 +87,52 @@ def blind(proposals, otherwise=reader):
     return play
 
 
+def kept_under(seen, charter, lent, crisis):
+    """Return the forecast of a crisis of the pools under the steps of a charter, with so many tokens lent."""
+    me, tokens = seen.game.names.state(seen.seat), max(0, seen.tokens.count - tied(seen, charter) - lent)
+
+    def change(world, setting):
+        for step in (*sorted(seen.in_force() - charter, reverse=True), *sorted(charter - seen.in_force())):
+            campaign_forecasts.suppose_reform(world, setting, step, 0)
+        world.outcomes["tokens"][me], world.calendar["announced"] = tokens, crisis
+
+    return prospect_of(seen.rehearsals().results(change)).kept
+
+
+def tied(seen, charter):
+    return sum(seen.entry.plate_steps[step][2].ties for step in charter)
+
+
+@cache
+def other_game(scenario):
+    return summit_of(start(scenario, SEARCH_SEEDS))
+
+
+@cache
+def remembered(scenario, charter, lent, crisis):
+    """Return `kept_under` as a player knows it from another game. It is the same for all seeds, which saves most rehearsals."""
+    return kept_under(other_game(scenario), charter, lent, crisis)
+
+
 def planner(table):
     """Count each promise as a lent token, and look one summit further: in this act, or in the next once that is announced."""
     seen = summit_of(table)
     if not (is_proposal(table) or is_payment(table)):
         return reader(table)
-    later, owed, me = (
-        seen.next_crisis(),
-        sum(appeal.is_promised for appeal in seen.coming_appeals()),
-        seen.game.names.state(seen.seat),
-    )
+    later, owed = seen.next_crisis(), sum(appeal.is_promised for appeal in seen.coming_appeals())
     announced, is_last_summit = seen.entry.pool.index(seen.crisis), table.question.day >= seen.entry.summits[-1].day
-    needs = seen.game.setting.step_definitions["needs"].tolist()
-
-    count = seen.tokens.count
-
-    def tied(charter):
-        return sum(seen.entry.plate_steps[step][2].ties for step in charter)
+    needs, recall = seen.game.setting.step_definitions["needs"].tolist(), partial(remembered, seen.game.setup.scenario)
 
     @cache
-    def kept(charter, lent, crisis):
-        def change(world, setting):
-            for step in (*sorted(seen.in_force() - charter, reverse=True), *sorted(charter - seen.in_force())):
-                campaign_forecasts.suppose_reform(world, setting, step, 0)
-            world.outcomes["tokens"][me], world.calendar["announced"] = max(0, count - tied(charter) - lent), crisis
-
-        return prospect_of(seen.rehearsals().results(change)).kept
-
     def worth(charter, more):
-        lent = count - tied(seen.in_force()) - seen.at_home() + owed + more
-        now, near = kept(charter, lent, announced), (charter, *(charter ^ {step} for step in range(len(needs))))
+        lent = seen.tokens.count - tied(seen, seen.in_force()) - seen.at_home() + owed + more
+        now, near = kept_under(seen, charter, lent, announced), (charter, *(charter ^ {step} for step in range(len(needs))))
         lawful = (one for one in near if all(needs[step] < 0 or needs[step] in one for step in one))
         if later is not None:
-            return now + max(kept(one, 0, seen.entry.pool.index(later)) for one in lawful)
-        return now if is_last_summit else 0.5 * (now + max(kept(one, lent, announced) for one in lawful))
+            return now + max(recall(one, 0, seen.entry.pool.index(later)) for one in lawful)
+        if is_last_summit:
+            return now
+        return now + FURTHER * (max(recall(one, lent, announced) for one in lawful) - recall(charter, lent, announced))
 
     def gains_by_payment(index):
         charter, today = seen.in_force() ^ {index}, worth(seen.in_force(), 0)

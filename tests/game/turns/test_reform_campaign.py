@@ -8,11 +8,13 @@ import pytest
 import yaml
 
 from sim.game.forecasting import act_rehearsals
+from sim.game.forecasting.act_rehearsals import prospect_of
 from sim.game.review.charter_replay import replay_last_crisis
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
 from sim.game.turns.table import Table
 from sim.game.view.summit import Summit
 from sim.game.watch.played import PlayedStory
+from sim.rules.engine.campaign_forecasts import suppose_reform
 from sim.rules.engine.run import Run
 from sim.rules.orders.order import Order
 from sim.rules.vocab import kinds
@@ -153,6 +155,25 @@ def act(data):
 def test_a_broken_campaign_is_refused_with_its_cause(change, words, tmp_path):
     with pytest.raises(ScenarioError, match=words):
         load(written(tmp_path, change))
+
+
+def test_a_fault_in_the_charter_is_not_blamed_on_the_plates(tmp_path):
+    with pytest.raises(ScenarioError, match="not on the ladder") as refusal:
+        load(written(tmp_path, lambda data: [*data["organisations"].values()][0]["charter"].update(friends={"observer": "aid"})))
+    assert "changes nothing" not in str(refusal.value)
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(("start", "event", "steps"), [
+    (("kazakhstan-campaign", "KAZ", "six-months"), "saryagash_1997", (0, 2)),  # the attacker has a veto
+    (("siberia-campaign", "SIB", "six-convoys"), "manchuria_2013", (1, 2, 5)),  # and here, help is an ocean away
+])  # fmt: skip
+def test_some_steps_help_only_together(start, event, steps, monkeypatch):
+    monkeypatch.setattr(act_rehearsals, "REHEARSALS", 64)
+    summits = (Summit(Table.start(*start, seed).game, start[1]) for seed in range(1, 40))
+    seen = next(one for one in summits if one.crisis.event == event)
+    together = seen.rehearsals().results(lambda world, setting: [suppose_reform(world, setting, step, 0) for step in steps])
+    assert max(seen.if_passed(step).kept for step in steps) < seen.prospect().kept + 2 < prospect_of(together).kept - 5
 
 
 @pytest.mark.extended

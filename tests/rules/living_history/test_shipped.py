@@ -16,6 +16,7 @@ RUNS = 20
 SCRIPTED = (
     "fourteen-votes", "nato", "nicaragua-2012", "siberia-2012", "tutorial", "union-kazakhstan-1995", "union-presidency-1993",
     "armenia-2021", "first-appeal", "kyrgyzstan-campaign", "russia-2021", "siberia-convoy", "union-1996",
+    "kazakhstan-campaign", "siberia-campaign",
 )  # fmt: skip
 WITHOUT_DATED_CRISES = ("preserved-ussr", "preserved-ussr-federation")
 """Their references measure only the usual risks."""

@@ -15,19 +15,28 @@ from sim.gui.screens.inspectors.handbook import calendar_rules
 
 pytestmark = pytest.mark.extended
 
+CAMPAIGNS = {
+    "KGZ": ("kyrgyzstan-campaign", "six-battalions"),
+    "KAZ": ("kazakhstan-campaign", "six-months"),
+    "SIB": ("siberia-campaign", "six-convoys"),
+}
+
 
 @pytest.fixture(autouse=True)
 def few_rehearsals(monkeypatch):
     monkeypatch.setattr(act_rehearsals, "REHEARSALS", 16)
 
 
-def campaign(seed, **settings):
-    return seated(Game.start("kyrgyzstan-campaign", seed, {"KGZ": "person"}, bookmark="six-battalions"), **settings)
+def campaign(seed, seat="KGZ", **settings):
+    scenario, bookmark = CAMPAIGNS[seat]
+    return seated(Game.start(scenario, seed, {seat: "person"}, bookmark=bookmark), **settings)
 
 
-@pytest.mark.parametrize(("seed", "language"), [(3, "en"), (4, "ru"), (8, "ru")])
-def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(seed, language):
-    (stage, screen), beats = campaign(seed, language=language), []
+@pytest.mark.parametrize(("seat", "seed", "language"), [
+    ("KGZ", 3, "en"), ("KGZ", 4, "ru"), ("KGZ", 8, "ru"), ("KAZ", 1, "en"), ("KAZ", 2, "ru"), ("SIB", 1, "en"), ("SIB", 2, "ru"),
+])  # fmt: skip
+def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(seat, seed, language):
+    (stage, screen), beats = campaign(seed, seat, language=language), []
 
     def check(stage):
         assert_readable(stage)
@@ -43,7 +52,7 @@ def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(se
         screen.answer(judgement(screen.table).id)
     stage.step()
     assert_readable(stage)
-    ending, seen = stage.app.top, Summit(screen.game, "KGZ")
+    ending, seen = stage.app.top, Summit(screen.game, seat)
     assert isinstance(ending, CharterEnding) and ending.verdict.own.kept == seen.results()[-1].kept
     for result in seen.results():
         own = [beat for beat in beats if beat.crisis == result.serial]
