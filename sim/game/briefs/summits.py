@@ -119,9 +119,10 @@ def _price(seen: Summit, reform: Reform) -> Effect | None:
     if freed > 0:
         return Effect(f"{seen.say(seen.tokens.title)}: {seen.at_home()} → {reform.at_home}", "good", is_story=True)
     if lever_of(reform) == "votes" and not reform.is_repeal:
-        text = translate(
-            "You can be outvoted into an ally's war" if reform.loses_veto else "You are more easily outvoted", language
-        )
+        has_veto, keeps_veto = reform.vetoes
+        if keeps_veto:
+            return Effect(translate("You keep your own veto", language), "second", is_story=True)
+        text = translate("You can be outvoted into an ally's war" if has_veto else "You are more easily outvoted", language)
         return Effect(text, "bad", is_story=True)
     return None
 

@@ -49,7 +49,7 @@ class Reform(NamedTuple):
     Attributes:
         index: Its place in the calendar's `plate_steps`.
         at_home: The tokens at home if it passes unpaid.
-        loses_veto: Whether the seat could be outvoted on troops after it, and cannot be today.
+        vetoes: Whether the seat can block troops today, and whether it could after the step.
         payments: The lawful ones by option, the largest first.
     """
 
@@ -59,7 +59,7 @@ class Reform(NamedTuple):
     entry: PlateStepEntry
     is_repeal: bool
     at_home: int
-    loses_veto: bool
+    vetoes: tuple[bool, bool]
     members: dict[str, Member]
     payments: dict[str, Payment]
 
@@ -103,8 +103,8 @@ class Summit(Campaign):
             passes, tokens = campaign_forecasts.read_payment(polled, game.setting, index, option)
             payees = tuple(game.names.states[at] for at in np.flatnonzero(notes["is_paid"]))
             payments[calendars.SUMMITS[option]] = Payment(payees, int(tokens), float(passes))
-        loses_veto = campaign_forecasts.read_veto(before) and not campaign_forecasts.read_veto(after)
-        return Reform(index, plate, id, entry, index in self.in_force(), self.at_home(after), loses_veto, members, payments)
+        vetoes = campaign_forecasts.read_veto(before), campaign_forecasts.read_veto(after)
+        return Reform(index, plate, id, entry, index in self.in_force(), self.at_home(after), vetoes, members, payments)
 
     @cached_until_change
     def if_passed(self, index: int, paid: int = 0) -> Prospect:

@@ -18,6 +18,7 @@ class Chip(NamedTuple):
     Attributes:
         move: The id of the move that adopts or repeals it, or "".
         kept: The forecast if that passes.
+        merit: What ranks it: its gain in the forecast and then, since some steps help only together, its chance of troops.
         hint: Why it cannot be tabled, if it is a step.
     """
 
@@ -25,6 +26,7 @@ class Chip(NamedTuple):
     holds: bool
     move: str = ""
     kept: float = 0.0
+    merit: tuple[float, ...] = ()
     hint: str = ""
 
 
@@ -36,8 +38,8 @@ class Plate(NamedTuple):
 
     @property
     def best(self) -> Chip | None:
-        """The step with the best forecast among those that can be tabled, or None."""
-        return max((chip for chip in self.chips if chip.move), key=lambda chip: chip.kept, default=None)
+        """The step with the most merit among those that can be tabled, or None."""
+        return max((chip for chip in self.chips if chip.move), key=lambda chip: chip.merit, default=None)
 
 
 class SummitPage(NamedTuple):

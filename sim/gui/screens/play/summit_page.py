@@ -16,7 +16,9 @@ def _with_moves(seen: Summit, question: Question) -> tuple[Plate, ...]:
         chips = [plate.chips[0]]
         for chip, index in zip(plate.chips[1:], indices, strict=False):
             if question.move(id := move_id(seen.reform(index))):
-                chips.append(chip._replace(move=id, kept=seen.if_passed(index).kept))
+                after = seen.if_passed(index)
+                merit = max(0, round(after.kept) - round(seen.prospect().kept)), round(after.help, 1), after.kept
+                chips.append(chip._replace(move=id, kept=after.kept, merit=merit))
             elif chip.holds:
                 chips.append(chip._replace(hint=translate("A later step rests on it.")))
             elif seen.at_home() < seen.entry.plate_steps[index][2].ties:
@@ -45,6 +47,6 @@ def summit_prompt(seen: Summit, question: Question, palette: str) -> Prompt:
         for reform in reforms
         if question.move(move_id(reform))
     }
-    best = max((chip for plate in plates for chip in plate.chips if chip.move), key=lambda chip: chip.kept)
+    best = max((chip for plate in plates for chip in plate.chips if chip.move), key=lambda chip: chip.merit)
     page = Page(previews[best.move], brief.ask, tiles_of(question, {**brief.captions}), "", previews)
     return Prompt(question, (page,), frozenset(), summit=SummitPage(plates, seen.prospect().kept))

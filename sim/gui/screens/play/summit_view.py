@@ -31,7 +31,7 @@ class SummitView:
     def __init__(self, host: Host, page: SummitPage) -> None:
         self.host, self.page = host, page
         self.offered = [plate.best for plate in page.plates]
-        self.shown = max(filter(None, self.offered), key=lambda chip: chip.kept).move
+        self.shown = max(filter(None, self.offered), key=lambda chip: chip.merit).move
 
     def draw(self, ui: Ui, prompt: Prompt) -> None:
         """Draw the stage, the plates and their proposals, and give the one that is pressed."""

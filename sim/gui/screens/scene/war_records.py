@@ -113,6 +113,7 @@ class War(NamedTuple):
         captions: For each of the `days`, the text of the card while it passes.
         pace: For each of the `days`, the seconds for which it stays.
         last_day: The day on which the game ends, or scores the fight.
+        ends_in_truce: Whether that day only ends the fight, as in a campaign.
         is_cut_short: Whether the game ends with these days, although the fight does not.
         horizon: A day that the line of days must reach, so that all answers to a question share its scale.
         renewal: If set, it is shown in place of the other panels.
@@ -137,6 +138,7 @@ class War(NamedTuple):
     dispatches: tuple[Dispatch, ...] = ()
     pace: tuple[float, ...] = (1.0,)
     last_day: int = NEVER
+    ends_in_truce: bool = False
     is_cut_short: bool = False
     horizon: int = 0
     renewal: Renewal | None = None

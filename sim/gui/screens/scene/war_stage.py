@@ -56,7 +56,8 @@ def war_stage(chamber: Chamber, serial: int, card: Card, palette: str, side: int
         dict(refusals(chamber.space, chamber.setting, serial)),
     )  # fmt: skip
     if world.states["played"].any() and call(is_announced, world, chamber.setting, serial):
-        war = war._replace(last_day=int(call(last_day_of_crisis, world, chamber.setting)))
+        last_day, tokens = call(last_day_of_crisis, world, chamber.setting), chamber.setting.calendar_plan["tokens"].item(0)
+        war = war._replace(last_day=int(last_day), ends_in_truce=tokens > 0)
     subject = (*view.subject, *(town.entry for town in towns if town.entry))
     return Stage(card, view._replace(subject=subject, narrowest=NARROWEST_KM, margin=(90.0, 56.0)), (), war=war)
 

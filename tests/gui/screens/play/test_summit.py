@@ -40,6 +40,7 @@ def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(se
 
     def check(stage):
         assert_readable(stage)
+        assert all(note.text != "until the game ends" for note in stage.ui.notes)
         beats.append(screen.round.beats[screen.beat])
 
     for prompt in prompts(stage, screen, check):
@@ -77,6 +78,15 @@ def test_the_keyboard_reaches_every_step_and_the_table_shows_its_opponents():
     assert screen.summit.offered[0] == other and {seat.state for seat in seats if seat.demand} == {*reform.opponents} != set()
     stage.key("1")
     assert seen.tabled == reform.index
+    stage.app.close()
+
+
+def test_where_no_step_gains_by_itself_a_plate_offers_the_one_that_brings_troops():
+    stage, screen = campaign(1, "SIB")
+    to_the_question(stage, screen)
+    assert Summit(screen.game, "SIB").crisis.event == "songhua_2013"
+    assert screen.summit.shown == screen.summit.offered[0].move == "summit:adopt:covers:border-wars"
+    assert "You keep your own veto" in screen.table.question.move("summit:adopt:voting:all-but-one").text
     stage.app.close()
 
 

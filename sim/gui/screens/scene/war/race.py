@@ -140,7 +140,7 @@ def _draw_clock(ui: Ui, war: War, day: FightDay, box: Box, has_end: bool) -> Non
         explain(ui, "war.clock", box, lambda: Tip(translate("Last day: {day}", day=format_day(war.last_day, year=False))))
         if left >= 0:
             box = box._replace(y=box.centre[1] - 20.0, h=20.0)
-            ui.middle_text(
-                box._replace(y=box.bottom), translate("until the game ends" if left else "of the game"), 14, ui.colours.second
-            )
+            until = translate("until the game ends" if left else "of the game")
+            until = translate("until the truce" if left else "before the truce") if war.ends_in_truce else until
+            ui.middle_text(box._replace(y=box.bottom), until, 14, ui.colours.second)
     ui.middle_text(box, text, 15, ui.colours.text, "bold")
