@@ -56,7 +56,7 @@ calendar:
           text: "It has found a map of 1881. Your allies would rather study the map than fight."
         - event: north_1997
           label: "Kokchetav"
-          title: "The north will rise in October"
+          title: "The north will rise in 1997"
           text: "The Cossacks have uniforms, an ataman and a flag. After the harvest they will have time."
     - steps:
         - summit: {day: 1998-04-27, title: "The Tashkent summit"}
@@ -112,5 +112,5 @@ calendar:
           text: "It wants the pipeline, and the land under it. Your allies advise patience."
         - event: irtysh_2005
           label: "The Irtysh"
-          title: "The Irtysh will rise in October"
+          title: "The Irtysh will rise in 2005"
           text: "The smelters have new owners, who have bought the Cossacks new rifles."

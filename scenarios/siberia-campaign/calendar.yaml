@@ -52,13 +52,13 @@ calendar:
           days: 90
         - event: manchuria_2013
           label: "Qiqihar"
-          title: "Manchuria will rise in June"
+          title: "Manchuria will rise in 2013"
           text: "Its grain goes north and its oil overseas, and it has noticed. Help from Cuba would come too late."
           days: 90
         - event: daqing_2013
           label: "Daqing"
           title: "China will march on Daqing"
-          text: "The Emperor wants your oil. The treaty covers this, but the force is an ocean away."
+          text: "The Emperor wants your oil. The treaty covers this, but help from Cuba would come too late."
           days: 90
     - steps:
         - summit: {day: 2014-03-03, title: "The Nueva Gerona summit"}
@@ -118,7 +118,7 @@ calendar:
           days: 90
         - event: harbin_2020
           label: "Harbin"
-          title: "Harbin will rise in June"
+          title: "Harbin will rise in 2020"
           text: "A generation has grown up that does not remember being rescued."
           days: 90
         - event: last_war_2020

@@ -84,7 +84,7 @@ def _objection(seen: Summit, reform: Reform, state: str, motive: Motive) -> str:
         return translate(
             "{place}: it is the attacker" if state == attacker else "{place}: it would get less help", language, place=place
         )
-    return translate("{place}: wants more help sent" if reform.is_repeal else "{place}: wants to stay out", language, place=place)
+    return translate("{place}: sees a use for it" if reform.is_repeal else "{place}: wants to stay out", language, place=place)
 
 
 def _support(seen: Summit, reform: Reform, state: str, motive: Motive) -> str:
@@ -98,7 +98,7 @@ def _support(seen: Summit, reform: Reform, state: str, motive: Motive) -> str:
         return translate(
             "{place}: it is the attacker" if state == attacker else "{place}: it will need help", language, place=place
         )
-    return translate("{place}: wants to stay out" if reform.is_repeal else "{place}: wants help sent", language, place=place)
+    return translate("{place}: wants to stay out" if reform.is_repeal else "{place}: sees a use for it", language, place=place)
 
 
 def _names(seen: Summit, states: Iterable[str]) -> str:
@@ -109,7 +109,10 @@ def _opposition(seen: Summit, reform: Reform) -> Effect:
     language, odds = seen.game.names.language, percent(round(reform.passes, 2))
     if not reform.opponents:
         return Effect(translate("Nobody asks a price: {chance} to pass", language, chance=odds))
-    return Effect(translate("Unpaid: {chance} to pass", language, chance=odds), "second" if reform.passes >= 0.5 else "bad")
+    text = translate(
+        "Unpaid: {chance} to pass" if len(reform.payments) > 1 else "You cannot pay: {chance} to pass", language, chance=odds
+    )
+    return Effect(text, "second" if reform.passes >= 0.5 else "bad")
 
 
 def _price(seen: Summit, reform: Reform) -> Effect | None:
@@ -134,6 +137,8 @@ def reform_caption(seen: Summit, reform: Reform) -> Caption:
         f"{sentence_case(_names(seen, [state]))} ({state}): {stands[state].reason}. {stands[state].demand}."
         for state in reform.opponents
     ]
+    if (most := next(iter(reform.payments.values()))).payees:
+        notes.append(translate("If you pay: {chance} to pass.", language, chance=percent(round(most.passes, 2))))
     effects = tuple(filter(None, (_opposition(seen, reform), _price(seen, reform))))
     caption = Caption(reform_title(seen, reform), ICONS[lever_of(reform)], effects, note=" ".join(notes))
     after = seen.if_passed(reform.index)
@@ -160,7 +165,7 @@ def _payment_caption(seen: Summit, reform: Reform, payment: Payment) -> Caption:
         )
     effects = []
     if payment.tokens:
-        change = f"{seen.say(seen.tokens.title)}: {reform.at_home} → {reform.at_home - payment.tokens}"
+        change = f"{seen.say(seen.tokens.title)}: \N{MINUS SIGN}{payment.tokens}"
         effects.append(Effect(translate("{change}, for this act", language, change=change), "bad", is_story=True))
     if owed := [state for state in payees if reform.members[state].demand == "vote"]:
         text = translate("You promise your vote to {states}", language, states=_names(seen, owed))

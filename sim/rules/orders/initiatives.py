@@ -147,6 +147,8 @@ def check_amend(space: StateBuffer, setting: Setting, ask: Ask) -> Refusal | Non
         return None
     if space.world.proposals["claim"][place]:
         return Refusal(None, "a ruling asks for no troops or money, so it cannot be cut")
+    if space.world.proposals["matter"][place] == kinds.AMENDMENT:
+        return Refusal(None, "an amendment asks for no troops or money, so it cannot be cut")
     if space.world.proposals["business"][place] == deals.RENEWAL:
         return Refusal(None, "a renewal keeps the force as it is, so it cannot be cut")
     lowest = float(setting.parameters["lowest_burden"][0])

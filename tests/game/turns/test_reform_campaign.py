@@ -7,9 +7,11 @@ import numpy as np
 import pytest
 import yaml
 
+from sim.game.briefs.summits import reform_caption
 from sim.game.forecasting import act_rehearsals
 from sim.game.forecasting.act_rehearsals import prospect_of
 from sim.game.review.charter_replay import replay_last_crisis
+from sim.game.storage.copies import copy_of
 from sim.game.turns.baselines import RandomPlayer, autopilot, judgement
 from sim.game.turns.table import Table
 from sim.game.view.summit import Summit
@@ -115,6 +117,15 @@ def test_a_state_without_a_veto_is_outvoted_into_lending(tmp_path):
 def test_the_first_summit_already_knows_the_joint_force():
     question = announcing("bishkek_2010", kyrgyzstan)[0].question
     assert question.move("summit:adopt:covers:rebels").facts["outlook"]["troops"] > 0.0
+
+
+@pytest.mark.extended
+def test_a_proposal_says_if_its_opponents_cannot_be_paid():
+    table, _ = announcing("vorukh_2010", kyrgyzstan)
+    assert "Unpaid" in table.question.move("summit:adopt:covers:border-wars").text
+    table.game.space.world.outcomes["tokens"][table.game.names.state("KGZ")] = 1
+    poor = Summit(copy_of(table.game), "KGZ")
+    assert "You cannot pay" in reform_caption(poor, poor.reform(0)).effects[1].text
 
 
 def test_a_campaign_allows_no_initiative():
