@@ -17,8 +17,8 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.calendar import NEVER
 from sim.rules.world.layout import World
 from sim.scenario.models.battlefields import name_feature, sites_anywhere, sites_of
-from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.display_texts import written_crises
+from sim.scenario.models.maps import MapEntry
 from sim.scenario.models.name_index import Names
 from sim.scenario.models.schema import Scenario
 from sim.utils.language.alphabet import ALPHABET

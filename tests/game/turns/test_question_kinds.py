@@ -136,5 +136,5 @@ def test_a_seat_can_bargain_for_the_supplies_on_which_its_goal_depends():
 def test_an_amendment_cannot_be_cut():
     table = Table.start("real-timeline", "ARM", "forty-four-days", 1, ("hand", "card", "decision", "vote"))
     while table.question.facts.get("motion", {}).get("matter") != "amendment":
-        table.play("pass")
+        table.play(table.question.answers[1])
     assert table.question.facts["motion"]["proposer"] == "ARM" and not table.question.move("amend:cut_motion")

@@ -169,8 +169,11 @@ def test_a_broken_campaign_is_refused_with_its_cause(change, words, tmp_path):
 
 
 def test_a_fault_in_the_charter_is_not_blamed_on_the_plates(tmp_path):
+    def faulty(data):
+        next(iter(data["organisations"].values()))["charter"]["friends"] = {"observer": "aid"}
+
     with pytest.raises(ScenarioError, match="not on the ladder") as refusal:
-        load(written(tmp_path, lambda data: [*data["organisations"].values()][0]["charter"].update(friends={"observer": "aid"})))
+        load(written(tmp_path, faulty))
     assert "changes nothing" not in str(refusal.value)
 
 
