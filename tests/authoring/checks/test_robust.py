@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from mutants import VALUES, sources
 
 from sim.authoring.checks.check import report_text
+from sim.scenario.load import load
 from sim.scenario.reader.strict_yaml import read
 
 pytestmark = pytest.mark.extended
@@ -71,3 +72,10 @@ def test_broken_files_keep_the_bounds_of_time_and_memory():
 
 def test_there_is_enough_to_break():
     assert len(sources()) >= 15
+
+
+def test_a_card_of_an_unknown_bookmark_crashes_no_pass():
+    card = next(iter(load("tutorial").scenario.cards))
+    found = report_text(f"format: 9\nextends: tutorial\ncards:\n  {card}: {{bookmark: nowhere}}\n", "renamed.yaml")
+    keys = {finding.fault.key for finding in found.findings}
+    assert "unknown-bookmark" in keys and "pass-failed" not in keys

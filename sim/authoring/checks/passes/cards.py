@@ -16,8 +16,8 @@ def cards_never_dealt(view: LintContext) -> None:
     for name, card in scenario.cards.items():
         if name.startswith(ASKED):
             continue  # it appears on whichever day the engine needs the decision
-        bookmark = scenario.bookmarks[card.bookmark]
-        if first_deal(card, bookmark, last) is not None:
+        bookmark = scenario.bookmarks.get(card.bookmark)  # an unknown one has an error of its own
+        if bookmark is None or first_deal(card, bookmark, last) is not None:
             continue
         time = f"from {card.since or bookmark.day} to {min(card.until or last, last)}"
         message = (
