@@ -259,7 +259,8 @@ events:
 
   # Claims on the budget come the faster the better it stands, and stop at a deficit of 10 a month. Together they use up about two
   # thirds of any gain in a year, so a tax or a saving buys time and cash, but not an end to scarcity. With an empty till they are
-  # broken again, which costs the goodwill that a pension won. The rates are judgements.
+  # broken again, the faster the larger the deficit. That costs the goodwill that they won: 0.01 for the three in five that were
+  # pensions. The rates are judgements.
   pensions-rise:
     title: "The Union's parliament raises pensions, at 30 million USD a month"
     narrative: "the Union's parliament spent a surplus on higher pensions"
@@ -277,12 +278,12 @@ events:
   sequester:
     title: "The Union's treasury withholds 30 million USD a month of what it has promised"
     narrative: "the Union's treasury began to withhold money that it had promised"
-    hazard: 1.5
+    hazard: {per_year: 1.5, times: "min(20, max(1, (outlays(union) - income(union)) / 30))"}
     when: "present(UNI) and funded(union) < 1 and spending(union) >= 160"
     once: false
     do:
       - shift: {spending: union, by: -30}
-      - shift: {variable: goodwill, by: -0.01}
+      - shift: {variable: goodwill, by: -0.006}
 
   oil-boom:
     title: "The price of oil triples"

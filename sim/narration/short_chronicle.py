@@ -91,8 +91,7 @@ class ShortChronicler(Chronicler):
         elif kind == kinds.E_OUTCOME:
             self.outcomes[subject] = row.copy()
         elif kind == kinds.E_DISPUTE_OPENED:  # the clash that opens a dispute has changed something
-            same = (row.day, row.who, row.whom)
-            self.minor |= {serial: False for serial, one in self.crises.items() if (one.day, one.who, one.whom) == same}
+            self.minor[int(row.crisis)] = False
         elif kind in GRAVE or (kind in (kinds.E_APPEAL, kinds.E_ANSWERED) and row.detail in kinds.TROOPS):
             self.grave.add(int(row.crisis))
         if kind == kinds.E_REELECTED:
@@ -231,10 +230,11 @@ class ShortChronicler(Chronicler):
         return end
 
     def _take_sequel(self, entry: Entry, kind: int) -> str:
-        """Remove the entry of a kind that is about the same state on the same day, and return it as a clause."""
+        """Remove the entry of a kind that follows from the same crisis on the line's day, and return it as a clause."""
         opened = self.crises[entry.crisis]
         for other in self.held:
-            if (other.first.kind, other.first.who, other.line.day) == (kind, opened.who, entry.line.day):
+            first = other.first
+            if (first.kind, first.crisis, first.who, other.line.day) == (kind, entry.crisis, opened.who, entry.line.day):
                 self.held.remove(other)
                 return f"; {self._as_clause(other, opened)}"
         return ""

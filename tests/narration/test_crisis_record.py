@@ -15,6 +15,7 @@ from sim.narration.front_captures import CAPTURES
 from sim.narration.short_chronicle import OF_A_ROUND
 from sim.rules.engine.run import Run
 from sim.rules.vocab import deals, kinds, theatre
+from sim.rules.world.chronicle import AFTERMATH
 from sim.scenario.build import build
 from sim.scenario.load import load, load_text
 from sim.scenario.record.late_start import build_at_start
@@ -127,3 +128,19 @@ def test_the_engine_logs_a_day_s_captures_before_its_decisions():
             same = decisions[(decisions["day"] == capture["day"]) & (decisions["subject"] == capture["subject"])]
             orders |= {*(same["serial"] > capture["serial"]).tolist()}
     assert orders == {True}
+
+
+def test_a_refusal_names_its_ruling_and_an_aftermath_its_crisis():
+    _, runs = histories("siberia")
+    refused, followed = 0, set()
+    for events, rulings in runs.values():
+        by_serial = {int(one.ruling.serial): one.ruling for one in rulings}
+        for row in events[(events["kind"] == kinds.E_INADMISSIBLE) & (events["motion"] > 0)]:
+            ruling, refused = by_serial[int(row["motion"])], refused + 1
+            assert (ruling.day, ruling.crisis, ruling.reason) == (row["day"], row["crisis"], row["detail"])
+        causes = events[np.isin(events["kind"], (kinds.E_CRISIS_OPENED, kinds.E_OUTCOME))]
+        for row in events[np.isin(events["kind"], AFTERMATH) & (events["crisis"] > 0)]:
+            cause = causes[(causes["crisis"] == row["crisis"]) & (causes["serial"] < row["serial"])][-1]
+            assert 0 <= row["day"] - cause["day"] <= 1
+            followed.add(int(row["kind"]))
+    assert refused > 10 and followed >= {kinds.E_LEADER, kinds.E_REGIME, kinds.E_REALIGNED}

@@ -149,13 +149,17 @@ def _organisation(case: Case, leader: str, members: list[str]) -> dict[str, Any]
                 # The victim of an external attack wants no observers; a conflict between members also allows mediation and a
                 # mission.
                 "attack": [*WORDS, *(BETWEEN_MEMBERS if case.cause["author_is_member"] else ()), *ARMS],
+                # Allowing troops would promise them, and the record codes no such promise for disputed land. As in the
+                # CSTO, the CIS and NATO, the council must first rule that it is an attack.
+                "border": [*WORDS, "aid"],
                 "quarrel": "force",  # observers can be placed between members
                 "otherwise": "force",
                 "revolt": "force" if case.year >= INTO_HOME_AFFAIRS else "statement",
                 "disaster": "aid",  # a standing disaster relief force is the exception
                 "coup": [*GOOD_OFFICES, "suspension"] if case.year >= INTO_HOME_AFFAIRS else ["statement"],
             },
-            "contestable": ["revolt"],  # organisations that might not act in internal affairs found a foreign hand in them
+            # Organisations that might not act in internal affairs found a foreign hand in them.
+            "contestable": ["border", "revolt"],
             "needs": "request",
             "votes": {"default": {"rule": case.rule, "without": "parties"}},
             "organs": {"secretary": {"months": 60, "may": GOOD_OFFICES}},

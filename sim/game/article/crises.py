@@ -13,6 +13,7 @@ from sim.narration.facts import FOUGHT
 from sim.narration.front_captures import CAPTURES
 from sim.narration.matters import Matter
 from sim.rules.vocab import deals, kinds
+from sim.rules.world.chronicle import AFTERMATH
 from sim.scenario.models.card_logic.card_conditions import FIGHTS, split_condition
 
 OF_A_CRISIS = frozenset({
@@ -23,8 +24,7 @@ OF_A_CRISIS = frozenset({
 """Kinds whose subject is the serial of a crisis."""
 OF_AN_EXPEDITION = (kinds.E_TROOPS_SENT, kinds.E_FIGHT_JOINED, kinds.E_TROOPS_RETURNED)
 """Their subject is the serial of a crisis, or 0 for troops that are only stationed."""
-AFTERMATH = (kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_DISPUTE_OPENED, kinds.E_LAND)
-"""Kinds that belong to a crisis if they concern one of its parties on the day on which it is decided."""
+OF_ITS_STORY = OF_A_CRISIS.union(OF_AN_EXPEDITION, AFTERMATH)
 LINGERS = 31
 """Days after its end for which an event that names a crisis still belongs to it."""
 
@@ -96,13 +96,10 @@ class Crises:
     def story_of(self, item: Item) -> Story | None:
         """Return the crisis that an item of the chronicle is part of, or None."""
         row, subject = item.first, int(item.first["subject"])
-        if item.matter.appeal is not None or item.kind in (*OF_A_CRISIS, *OF_AN_EXPEDITION) or self._is_told_deal(row):
+        if item.matter.appeal is not None or item.kind in OF_ITS_STORY or self._is_told_deal(row):
             return self.by_serial.get(int(row["crisis"]))
         if item.kind in OF_A_FORCE:
             return self.by_serial.get(self.roster.forces[subject].crisis) if subject in self.roster.forces else None
-        decided = [story for story in self.by_serial.values() if story.is_decided_on(item.day)]
-        if item.kind in AFTERMATH:
-            return next((story for story in decided if row["who"] in story.parties), None)
         if item.kind not in AUTHORED:
             return None
         if (entry := self.script.entry(subject)) is not None and entry.on is not None and entry.on.what == "deployment_sent":
@@ -122,6 +119,7 @@ class Crises:
             is_attacker = story.record.opening["whom"] in states or (not states and story.record.kind == kinds.INSURGENCY)
             if story.is_open(item.day, LINGERS) and effects & {"occupy", "cede"} and is_attacker:
                 return story
+        decided = (story for story in self.by_serial.values() if story.is_decided_on(item.day))
         return next((story for story in decided if effects & {"leader", "leader_exit"} and story.record.target in states), None)
 
     def _is_told_deal(self, row: np.record) -> bool:

@@ -29,14 +29,10 @@ def events_with_context(
     narrator: Narrator | None = None,
 ) -> Iterator[ChronicleEvent]:
     """Yield the events of whole days that follow `before`, naming the measure in each inadmissible request."""
-    seen: dict[tuple[int, int], int] = {}
+    refused = {one.serial: one.instrument for one in rulings if one.refused is not None and one.instrument != "none"}
     for row in rows:
-        motion = ""
-        if row.kind == kinds.E_INADMISSIBLE:
-            key = (int(row.day), int(row.subject))
-            rung = rung_of(row, names, rulings, seen.get(key, 0))
-            seen[key] = seen.get(key, 0) + 1
-            motion = asked_words(kinds.AID, kinds.INSTRUMENTS.index(rung), int(row.who), names) if rung else ""
+        rung = refused.get(int(row.motion or row.subject)) if row.kind == kinds.E_INADMISSIBLE else None
+        motion = asked_words(kinds.AID, kinds.INSTRUMENTS.index(rung), int(row.who), names) if rung else ""
         one = event_from_row(row, names, asked, motion, narrator)
         ends = row.kind in (kinds.E_CRISIS_ENDED, kinds.E_OUTCOME)
         yield one._replace(is_quiet=True) if ends and one.whom is not None and fights_on(one, before) else one
@@ -52,15 +48,3 @@ def fights_on(ended: ChronicleEvent, before: Sequence[ChronicleEvent]) -> bool:
             if one.detail not in WITHOUT_FIGHT:
                 return True
     return False
-
-
-def rung_of(event: np.record, names: Names, rulings: Sequence[RulingView], before: int) -> str | None:
-    """Return the measure of the day's refusal number `before` (from 0) on the same subject, or None if there is no ruling."""
-    organisation, of_the_day = names.organisations[event.organisation], []
-    for ruling in reversed(rulings):
-        if ruling.day < event.day:
-            break
-        if ruling.day == event.day and ruling.refused is not None and ruling.organisation == organisation:
-            of_the_day.append(ruling)
-    about = [one for one in reversed(of_the_day) if event.subject > 0 and event.subject in (one.crisis, one.serial)]
-    return about[before].instrument if before < len(about) and about[before].instrument != "none" else None

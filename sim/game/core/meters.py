@@ -36,8 +36,8 @@ class Cause(NamedTuple):
     sort: str
     """Threat: `invasion`, `deterrence`, `uprising`, `rising`, `fighting`.
     Home: `middle`, `regime`, `growth`, `conflict`, `falls`, `legitimacy`, `stability`, `election`, `fighting`, `scenario`.
-    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, `border`, `domestic`, `attacker` when it assumes another, and
-    `charter` when the council votes by another rule."""
+    Trust: `treaty`, `no_treaty`, `no_troops`, `ally`, `lead`, `border`, `domestic`, `other_attack`; and for a change,
+    `attacker` when the risks of attack have shifted, and `charter` when the council votes by another rule."""
     about: str
     """The id of a state, for `fighting` the kind of crisis, for `scenario` the id of a risk to office, or ""."""
     by: float
@@ -51,8 +51,6 @@ class Explanation(NamedTuple):
     terms: Mapping[Term, float]
     base: Cause | None = None
     """The reading if all terms were zero, unless that is 0."""
-    against: str = ""
-    """For Trust, the attacker that it assumes, or "" for armed groups."""
     ledger: TrustLedger = TrustLedger()
     """For Trust, the votes behind its terms."""
     procedure: bytes = b""
@@ -78,9 +76,25 @@ def causes_of(explanations: tuple[Explanation, ...]) -> list[Cause]:
     """Return the causes of the readings: for each meter its base, then the others by size."""
     found = []
     for one in explanations:
-        base = [one.base] if one.base is not None else []
+        base = [one.base, *_other_attacks(one)] if one.base is not None else []
         found += base + _divide(one.level, one.reading - sum(cause.by for cause in base), one.terms)
     return found
+
+
+def _other_attacks(trust: Explanation) -> list[Cause]:
+    """Return the points that Trust lacks against each attacker but the one whose votes its terms explain."""
+    others = ((name, one) for name, one in trust.ledger.dangers.items() if trust.terms and name != trust.ledger.attacker)
+    return [Cause("trust", "other_attack", name, meters.FULL * one.share * (one.help - 1.0)) for name, one in others]
+
+
+def _shift_of_risk(before: TrustLedger, after: TrustLedger) -> list[Cause]:
+    """Return the change in Trust that comes from who might attack, at unchanged chances of help, if there is any."""
+    helps = {name: one.help for name, one in {**after.dangers, **before.dangers}.items()}
+    old, new = ({name: one.dangers[name].share if name in one.dangers else 0.0 for name in helps} for one in (before, after))
+    points = meters.FULL * sum((new[name] - old[name]) * helps[name] for name in helps)
+    if abs(points) <= TINY:
+        return []
+    return [Cause("trust", "attacker", max(helps, key=lambda name: new[name] - old[name]), points)]
 
 
 def causes_of_change(before: Explanation, after: Explanation) -> list[Cause]:
@@ -91,10 +105,13 @@ def causes_of_change(before: Explanation, after: Explanation) -> list[Cause]:
         return [Cause("trust", gone.sort if gone and change < 0 else "treaty", "", change)] if change else []
     if before.procedure != after.procedure and before.ledger.organisation == after.ledger.organisation:
         return [Cause(after.level, "charter", "", change)]  # a new veto would otherwise be blamed on whoever might use it
-    if before.against != after.against:
-        return [Cause(after.level, "attacker", after.against, change)]
+    found = _shift_of_risk(before.ledger, after.ledger)
+    change -= sum(cause.by for cause in found)
     terms = {term: after.terms.get(term, 0.0) - before.terms.get(term, 0.0) for term in {**before.terms, **after.terms}}
-    return _divide(after.level, change, terms)
+    rest = _divide(after.level, change, terms) if before.ledger.attacker == after.ledger.attacker else []
+    if not rest and after.level == "trust" and abs(change) > TINY:  # the two ledgers are about different attacks
+        rest = [Cause("trust", "troops_vote", "", change)]
+    return sorted([*found, *rest], key=lambda cause: -abs(cause.by))
 
 
 def _divide(level: str, points: float, terms: Mapping[Term, float]) -> list[Cause]:
@@ -183,4 +200,4 @@ def _explain_trust(ledger: TrustLedger, reading: float) -> Explanation:
     case = "troops_vote" if ledger.upheld is not None else "border" if ledger.attacker else "domestic"
     terms[case, ""] = doubt(ledger.own) - doubt(voted)
     terms["other_alliances", ""] = doubt(ledger.chance) - doubt(ledger.own)
-    return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger.attacker, ledger)
+    return Explanation("trust", reading, terms, Cause("trust", "treaty", "", meters.FULL), ledger)

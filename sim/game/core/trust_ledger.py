@@ -13,7 +13,7 @@ from sim.rules.living_history.deterrence import (
     chance_of_vote,
     imagine_usual_attack,
 )
-from sim.rules.living_history.meters import assumed_attacker, help_chance
+from sim.rules.living_history.meters import attack_rate, help_chance
 from sim.rules.vocab import kinds, law
 from sim.rules.world.buffer import StateBuffer
 from sim.rules.world.disputes import dispute_between
@@ -41,14 +41,21 @@ class AllyAccount(NamedTuple):
     """What it holds against the state, from 0 to 1, which enters the same motive."""
 
 
+class Danger(NamedTuple):
+    """One who might attack the state: its `share` of the risk, and the chance of `help` against it."""
+
+    share: float
+    help: float
+
+
 class TrustLedger(NamedTuple):
     """The council's answer to an imagined attack. `allies` is empty without an alliance, or if its charter allows no troops."""
 
     organisation: str = ""
     attacker: str = ""
-    """The state that is assumed to attack, or "" for armed groups from abroad."""
+    """The likeliest attacker against which help may come: a state, or "" for armed groups from abroad."""
     chance: float = 0.0
-    """The chance that troops come, which is Trust."""
+    """The chance that troops come against it."""
     plain: float = 0.0
     """The same if the allies see a plain attack from abroad, not a border quarrel or a domestic affair."""
     leading: str = ""
@@ -60,6 +67,16 @@ class TrustLedger(NamedTuple):
     """The part of `chance` that `organisation` alone provides. The rest comes from the state's other alliances."""
     upheld: float | None = None
     """If its troops depend on a ruling that the attack is one from abroad, the chance of that ruling; otherwise None."""
+    dangers: Mapping[str, Danger] = {}
+    """All possible attackers, named as `attacker` is. Trust is the mean of their chances of help, weighted by their shares."""
+
+
+def _dangers(world: World, setting: Setting, state: int) -> dict[int, Danger]:
+    rates = {one: rate for one in range(-1, len(world.states)) if (rate := float(call(attack_rate, world, setting, one, state)))}
+    return {
+        one: Danger(rate / (sum(rates.values()) or 1.0), float(call(help_chance, world, setting, one, state)))
+        for one, rate in (rates or {-1: 1.0}).items()
+    }
 
 
 def _weigh_ruling(world: World, setting: Setting, crisis: int) -> float | None:
@@ -83,10 +100,13 @@ def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str)
     organisation = int(call(appeal_organisation, world, place))
     if organisation < 0 or not world.states["present"][place]:
         return TrustLedger()
-    attacker, motion = int(call(assumed_attacker, world, setting, place, organisation)), int(world.now["proposals_used"][0])
+    motion = int(world.now["proposals_used"][0])
     if motion >= len(world.proposals):
         return TrustLedger(names.organisations[organisation])
-    chance = float(call(help_chance, world, setting, attacker, place))
+    dangers = _dangers(world, setting, place)
+    attacker = max(dangers, key=lambda one: (dangers[one].help > 0.0, dangers[one].share))
+    ids = {one: names.states[one] if one >= 0 else "" for one in dangers}
+    world.proposals["crisis"][motion] = 0  # the last danger's imagined motion is still there
     dispute = int(call(dispute_between, world, attacker, place)) if attacker >= 0 else -1
     crisis = int(call(imagine_usual_attack, world, setting, attacker, place, dispute, 1))
     if crisis < 0:
@@ -97,7 +117,8 @@ def trust_ledger(space: StateBuffer, setting: Setting, names: Names, state: str)
     call(imagine_usual_attack, plainly, setting, attacker, place, -1, 1)
     plainly.crises["external"][crisis] = 1.0
     plain = float(call(chance_of_troops, plainly, setting, crisis, organisation))
-    found = TrustLedger(names.organisations[organisation], names.states[attacker] if attacker >= 0 else "", chance, plain)
+    found = TrustLedger(names.organisations[organisation], ids[attacker], dangers[attacker].help, plain)
+    found = found._replace(dangers={ids[one]: danger for one, danger in dangers.items()})
     found, world = found._replace(own=own, upheld=upheld), plainly if upheld is None else world
     if world.proposals["crisis"][motion] != IMAGINED:  # no motion was lawful
         return found

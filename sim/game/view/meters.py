@@ -16,9 +16,9 @@ CAUSES = translatable({
     "legitimacy": "your standing with the people", "stability": "order in the country", "election": "risk of losing an election",
     "treaty": "the treaty provides for troops", "no_treaty": "you have no alliance", "no_troops": "the charter allows no troops",
     "ally": "{}: its vote", "lead": "{}: whether it sends troops", "border": "may be seen as a border quarrel",
-    "domestic": "may be seen as your own affair", "attacker": "a different attacker is now likeliest",
+    "domestic": "may be seen as your own affair", "attacker": "who might attack you",
     "troops_vote": "the vote after the ruling", "other_alliances": "your other alliances",
-    "charter": "the voting rule", "unexplained": "no record of the causes",
+    "other_attack": "help against {}", "charter": "the voting rule", "unexplained": "no record of the causes",
 })  # fmt: skip
 """Labels of the causes of the meters (`sim.game.core.meters.Cause`). Each fits a rise as well as a fall."""
 FIGHTING = translatable({
@@ -55,6 +55,8 @@ def describe_cause(names: Names, cause: Cause) -> Message:
         return Message(FIGHTING[cause.about])
     if cause.sort == "scenario":
         return join_messages("", [names.words("office_risks", cause.about)])
+    if cause.sort == "other_attack" and not cause.about:
+        return Message("help against armed groups")
     label = Message(CAUSES[cause.sort])
     return label.fill(names.text("states", names.state(cause.about))) if "{}" in label else label
 

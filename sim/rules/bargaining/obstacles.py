@@ -166,6 +166,7 @@ def payment_obstacle(
     elif term == deals.SHORTER_MANDATE:
         can_deliver = motion >= 0 and world.proposals[motion].proposer == buyer
         can_deliver = can_deliver and world.proposals[motion].business != deals.RENEWAL
+        can_deliver = can_deliver and world.proposals[motion].matter != kinds.AMENDMENT
     elif deals.SUPPORT <= term <= deals.TROOPS:
         can_deliver = is_member(world, organisation, buyer) and not (term == deals.TROOPS and keeps_troops_home(world, buyer))
     if not can_deliver:

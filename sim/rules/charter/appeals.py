@@ -217,7 +217,7 @@ def offer(world, setting, crisis, first, days):
 def log_answer(world, crisis, rung, verdict, reason, article):
     """Log an answer that needed no vote: granted on request, or refused by the law."""
     record, today = world.crises[crisis], world.now[0].day
-    organisation = record.organisation
+    organisation, serial = record.organisation, new_serial(world)
     row = write_ruling(
         world,
         organisation,
@@ -226,7 +226,7 @@ def log_answer(world, crisis, rung, verdict, reason, article):
         target=record.target,
         sought=record.sought,
         instrument=rung,
-        serial=new_serial(world),
+        serial=serial,
         asked_on=today,
     )
     below = next_rung(world, record, rung)
@@ -241,6 +241,7 @@ def log_answer(world, crisis, rung, verdict, reason, article):
             whom=record.aggressor,
             organisation=organisation,
             crisis=record.serial,
+            motion=serial,
             detail=reason,
             value=float(article),
         )

@@ -25,7 +25,7 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio, share
 from sim.rules.vocab.calendar import NEVER
-from sim.rules.world.chronicle import log_event
+from sim.rules.world.chronicle import attribute_aftermath, log_event
 from sim.rules.world.crises.appeals import is_losing_rising
 from sim.rules.world.crises.rounds import has_rounds
 from sim.rules.world.forces import attach_to_next_crisis
@@ -73,10 +73,12 @@ def close_theatre(world, setting, theatre, outcome):
     if contest.event >= 0 and world.events[contest.event].crisis == contest.crisis:
         world.events[contest.event].outcome = outcome
     if crisis >= 0:
+        written = world.now[0].chronicle_written
         apply_theatre_consequences(world, setting, theatre, world.crises[crisis])
         world.crises[crisis].theatre, world.crises[crisis].outcome = -1, outcome
         if outcome == words.GOVERNMENT_FALLEN:
             install_victors(world, theatre)
+        attribute_aftermath(world, written, contest.crisis)
         end_crisis(world, crisis)
     contest.crisis = 0
 

@@ -300,8 +300,9 @@ def legality(world, setting, crisis, instrument, weight):
     quality = 2.0 * (crisis.clarity + new_evidence(setting, crisis)) - 1.0
     if crisis.treaty_territory == 0:
         quality -= p.legality_off_territory
-    is_covered = crisis.delimited == 0 and crisis.ruling != law.UPHELD and crisis.owed == 1 and is_troops(instrument)
-    is_disputed = crisis.delimited == 0 and crisis.ruling != law.UPHELD and not is_covered
+    is_unsettled = crisis.delimited == 0 and crisis.ruling != law.UPHELD
+    is_covered = is_unsettled and is_war(crisis.kind) and crisis.owed == 1 and is_troops(instrument)
+    is_disputed = is_unsettled and not is_covered
     if is_disputed:
         quality -= p.legality_undelimited
     if crisis.self_inflicted == 1:
@@ -311,7 +312,7 @@ def legality(world, setting, crisis, instrument, weight):
     if is_troops(instrument) and not is_promised and not is_weak:
         quality -= p.legality_uncovered
     strength_of_case = p.vote_legality * clamp(quality, -1.0, 1.0) * (p.vote_legality_unweighed + weight)
-    return max(strength_of_case, merits(world, setting, crisis)) if is_covered and is_war(crisis.kind) else strength_of_case
+    return max(strength_of_case, merits(world, setting, crisis)) if is_covered else strength_of_case
 
 
 @rule

@@ -10,7 +10,7 @@ from sim.rules.living_history.settlements import note_ending
 from sim.rules.vocab import history, kinds, theatre
 from sim.rules.vocab.calendar import year_of
 from sim.rules.world.alignment import decline, forget_turn, turn_from
-from sim.rules.world.chronicle import log_event
+from sim.rules.world.chronicle import attribute_aftermath, log_event
 from sim.rules.world.crises.expeditions import is_scripted_expedition
 from sim.rules.world.crises.origin import has_written_successor, is_in_record
 from sim.rules.world.disputes import dispute_between, leave_dispute
@@ -163,7 +163,7 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
     while now.history_heard < now.chronicle_written:
         row = world.chronicle[now.history_heard % world.chronicle.shape[0]]
         now.history_heard += 1
-        is_opened = row.kind == kinds.E_CRISIS_OPENED
+        is_opened, written = row.kind == kinds.E_CRISIS_OPENED, now.chronicle_written
         if (is_opened or row.kind == kinds.E_CRISIS_ENDED) and row.detail == kinds.INSURGENCY:
             note_conflict(world, row)
         elif is_opened and row.whom >= 0 and (row.detail == kinds.AGGRESSION or row.detail == kinds.BORDER_CLASH):
@@ -180,5 +180,6 @@ def note_events(world: WorldRows, setting: SettingRows) -> None:
             note_scripted_change(world, setting, row.who, row.subject)
         elif row.kind in (kinds.E_NOTICE, kinds.E_NOT_RENEWED, kinds.E_SUSPENDED, kinds.E_LEFT, kinds.E_FROZE, kinds.E_JOINED):
             note_move(world, setting, row)
+        attribute_aftermath(world, written, row.crisis)
     if now.is_watching == 1:
         answer_changes(world, setting)

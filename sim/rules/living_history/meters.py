@@ -9,6 +9,7 @@ The three `..._meter` functions leave the world unchanged. The others may overwr
 """
 
 from sim.rules.compiler import entry, rarely_called, rule
+from sim.rules.judgement.terms import is_war
 from sim.rules.living_history.attack import assess, assess_allies, attack_chance
 from sim.rules.living_history.borrowed_rows import borrow_rows, return_rows
 from sim.rules.living_history.deterrence import chance_of_help
@@ -18,7 +19,7 @@ from sim.rules.living_history.successions import election_defeat_chance
 from sim.rules.vocab import history, kinds
 from sim.rules.vocab.arithmetic import exp, log, logistic
 from sim.rules.world.disputes import dispute_between
-from sim.rules.world.queries import appeal_organisation, can_attack, is_member
+from sim.rules.world.queries import appeal_organisation, can_attack
 from sim.rules.world.row_types import SettingRows, WorldRows
 
 FULL = 100.0
@@ -129,26 +130,36 @@ def help_chance(world: WorldRows, setting: SettingRows, attacker: int, state: in
 
 
 @rule
-def assumed_attacker(world: WorldRows, setting: SettingRows, state: int, organisation: int) -> int:
-    """Return the outsider against which Trust is measured, or -1 for armed groups from abroad.
+def attack_rate(world: WorldRows, setting: SettingRows, attacker: int, state: int) -> float:
+    """Return the yearly rate of attacks by a state, or by armed groups (-1), with their fighting under way.
 
-    It is the state that is attacking, else the likeliest invader among those with a dispute. Without either it is armed groups,
-    which are then the larger risk, unless no troops would ever come against them.
+    It ignores deterrence. Otherwise more help against one attacker would give more weight to those against whom none comes.
     """
-    for crisis in range(world.now[0].crises_used):
-        record = world.crises[crisis]
-        is_attack = record.kind == kinds.AGGRESSION or record.kind == kinds.BORDER_CLASH
-        if record.stage == kinds.CRISIS_OPEN and is_attack and record.target == state and record.aggressor >= 0:
-            if not is_member(world, organisation, record.aggressor):
-                return record.aggressor
-    rival, rivals_chance, neighbour, neighbours_chance = -1, 0.0, -1, 0.0
-    for other in range(world.states.shape[0]):
-        chance = 0.0 if is_member(world, organisation, other) else war_chance(world, setting, other, state, deterred=0)
-        if chance > neighbours_chance:
-            neighbour, neighbours_chance = other, chance
-        if chance > rivals_chance and dispute_between(world, other, state) >= 0:
-            rival, rivals_chance = other, chance
-    return rival if rival >= 0 or help_chance(world, setting, -1, state) > 0.0 else neighbour
+    is_state = attacker >= 0
+    rate = rate_of(
+        war_chance(world, setting, attacker, state, deterred=0)
+        if is_state
+        else chance_at_home(world, setting, state, history.RISING)
+    )
+    for row in range(world.now[0].crises_used):
+        crisis = world.crises[row]
+        if (is_war(crisis.kind) and crisis.aggressor == attacker) if is_state else crisis.kind == kinds.INSURGENCY:
+            rate += rate_of(danger_of(world, row, state))
+    return rate
+
+
+@rule
+def help_if_attacked(world: WorldRows, setting: SettingRows, state: int) -> float:
+    """Return the mean `help_chance` over all attackers, weighted by `attack_rate`. If there is none, armed groups are assumed.
+
+    A single likeliest attacker would make the reading jump whenever two nearly equal risks changed places.
+    """
+    total, helped = 0.0, 0.0
+    for attacker in range(-1, world.states.shape[0]):
+        rate = attack_rate(world, setting, attacker, state)
+        if rate > 0.0:
+            total, helped = total + rate, helped + rate * help_chance(world, setting, attacker, state)
+    return helped / total if total > 0.0 else help_chance(world, setting, -1, state)
 
 
 @rarely_called
@@ -173,12 +184,11 @@ def home_meter(world: WorldRows, setting: SettingRows, state: int) -> float:
 @rarely_called
 @entry
 def trust_meter(world: WorldRows, setting: SettingRows, state: int) -> float:
-    """Return a state's Trust: `help_chance` against `assumed_attacker`, in per cent; 0 without an alliance."""
-    organisation = appeal_organisation(world, state)
-    if world.states[state].present == 0 or organisation < 0:
+    """Return a state's Trust: `help_if_attacked` in per cent; 0 without an alliance."""
+    if world.states[state].present == 0 or appeal_organisation(world, state) < 0:
         return 0.0
     borrow_rows(world)
-    chance = help_chance(world, setting, assumed_attacker(world, setting, state, organisation), state)
+    chance = help_if_attacked(world, setting, state)
     return_rows(world)
     return FULL * chance
 

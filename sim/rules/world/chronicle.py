@@ -2,9 +2,12 @@
 
 from sim.rules.compiler import rarely_called, rule
 from sim.rules.vocab import kinds
+from sim.rules.world.row_types import WorldRows
 
 MARGIN = 96
 """Free slots that the event buffer needs before a day starts; with fewer, the caller must drain it. A day writes fewer."""
+AFTERMATH = (kinds.E_LEADER, kinds.E_LEADER_LEFT, kinds.E_REGIME, kinds.E_REALIGNED, kinds.E_DISPUTE_OPENED, kinds.E_LAND)
+"""The kinds of row that name a crisis only if they follow from it."""
 
 
 @rarely_called
@@ -31,6 +34,15 @@ def log_event(world, kind, who=-1, whom=-1, organisation=-1, subject=0, detail=0
     row.detail = detail
     row.value = value
     row.crisis, row.motion, row.event = crisis, motion, event
+
+
+@rule
+def attribute_aftermath(world: WorldRows, written: int, crisis: int) -> None:
+    """Name a crisis in the `AFTERMATH` logged since the chronicle had `written` rows. The rules that log it know no cause."""
+    for position in range(written, world.now[0].chronicle_written):
+        row = world.chronicle[position % world.chronicle.shape[0]]
+        if row.kind in AFTERMATH:
+            row.crisis = crisis
 
 
 @rule

@@ -16,6 +16,8 @@ from sim.rules.charter.powers import unrequested_measures
 from sim.rules.compiler import call
 from sim.rules.vocab import kinds
 from sim.rules.world.parameters import PARAMETERS
+from sim.scenario.build import build
+from sim.scenario.load import load
 from sim.scenario.reader.discovery import find
 
 FILE = find("real-timeline").parent / RECORD.parent / "alliances" / "alliances.yaml"
@@ -125,6 +127,12 @@ def test_who_strikes_hard_is_strong_and_home_affairs_were_nobodys_business_once(
         for case in cases.values()
     }
     assert revolts == {True: "force", False: "statement"}
+
+
+def test_the_generic_charter_promises_no_troops_for_disputed_land(cases):
+    start, origin = origin_of_case(cases["berlin_1961"], build(load("real-timeline")).setting.parameters)
+    *_, troops = count_outcomes(origin, start.setting, range(200))[0]
+    assert troops < 0.3
 
 
 def few(folder, rows, old="", new=""):

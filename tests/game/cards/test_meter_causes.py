@@ -7,13 +7,16 @@ import numpy as np
 import pytest
 
 from sim.game.cards.meter_causes import UNEXPLAINED, _between, at_start_of, of_level, since
+from sim.game.core.meters import causes_of_change, explain_meters
 from sim.game.session import Game
 from sim.game.view.meters import MeterChange
 from sim.game.view.situation import (
     Situation,
 )
 from sim.gui.screens.common.meter_tooltips import meter_tip
+from sim.rules.compiler import call
 from sim.rules.vocab.cards import LEVELS
+from sim.rules.world.disputes import dispute_between
 
 pytestmark = pytest.mark.extended
 
@@ -79,13 +82,27 @@ def test_the_rounded_shares_add_up(game):
 
 def test_the_trust_ledger_holds_the_terms_of_each_allys_vote(game):
     ledger = game.trust_ledger("ARM")
-    assert (ledger.attacker, 100 * ledger.chance) == ("AZE", pytest.approx(game.meters("ARM").trust))
+    assert (ledger.attacker, ledger.chance) == ("AZE", ledger.dangers["AZE"].help)
+    assert 100 * sum(one.share * one.help for one in ledger.dangers.values()) == pytest.approx(game.meters("ARM").trust)
     assert {ally.state for ally in ledger.allies} == set(game.snapshot.members()) - {"ARM"}
     for ally in ledger.allies:
         assert ally.yes == pytest.approx(1.0 / (1.0 + math.exp(-sum(ally.terms.values()))))
     assert ledger.upheld == pytest.approx(math.prod(1.0 - ally.blocks for ally in ledger.allies), rel=0.02)
     assert ledger.chance == pytest.approx(ledger.upheld * ledger.sends) and ledger.chance < ledger.plain
     assert not game.trust_ledger("TKM").allies
+
+
+def test_the_chance_of_help_does_not_jump_when_another_attacker_becomes_the_likeliest(game):
+    space, seen = game.space.fork(), []
+    dispute = call(dispute_between, space.world, game.names.state("AZE"), game.names.state("ARM"))
+    for severity in np.geomspace(1e-4, 10.0, 60):
+        space.world.disputes["severity"][dispute] = severity
+        seen.append(explain_meters(space, game.setting, game.names, "ARM")[2])
+    readings = [one.reading for one in seen]
+    assert len({one.ledger.attacker for one in seen}) > 1 and np.ptp(readings) > 10
+    assert np.abs(np.diff(readings)).max() < np.ptp(readings) / 8
+    largest, *_ = causes_of_change(seen[0], seen[-1])
+    assert (largest.sort, largest.about) == ("attacker", "AZE")
 
 
 def test_a_government_without_territory_has_causes_too():

@@ -169,6 +169,15 @@ def test_a_weak_case_in_law_counts_against(field, worse):
     assert float(weighed(small, FRIEND).term_legality) < good
 
 
+@pytest.mark.parametrize(("kind", "is_flaw"), [(kinds.AGGRESSION, False), (kinds.INSURGENCY, True)])
+def test_a_promise_of_troops_excuses_disputed_land_only_in_a_war(kind, is_flaw):
+    agreed, disputed = (
+        float(weighed(council(kind, kinds.PEACEKEEPERS, kinds.USE_OF_FORCE, owed=1, delimited=flag), FRIEND).term_legality)
+        for flag in (1, 0)
+    )
+    assert (disputed < agreed) == is_flaw
+
+
 def test_higher_rungs_ask_more():
     small = small_world()
     weights = [

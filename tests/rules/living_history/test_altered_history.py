@@ -223,6 +223,13 @@ def test_a_boom_reaches_the_union_s_budget():
     assert rich / plain == pytest.approx(more / gdp, rel=0.02) and more > 2 * gdp
 
 
+def test_the_union_cuts_its_promises_as_fast_as_it_made_them():
+    promised = {"shift": {"spending": "union", "by": 900}}
+    union = Variants("preserved-ussr", {"promises": ("1992-02-03", promised)})
+    spending = [union.run(["promises"], seed, "1994-02-03")[0].space.world.budgets["spending"][0] for seed in range(1, 10)]
+    assert np.median(spending) < 130 + 900 / 2
+
+
 @pytest.mark.parametrize(
     ("own", "inherited"),
     [

@@ -3,7 +3,8 @@
 The checkpoints still hold most of these links. The rest are found by dates, as the versions that wrote such saves found them.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
 import numpy as np
 
@@ -13,6 +14,7 @@ from sim.narration.crises import ADOPTED, OF_A_FORCE
 from sim.narration.script import effects_of
 from sim.rules.vocab import deals, kinds
 from sim.rules.world.buffer import StateBuffer
+from sim.rules.world.chronicle import AFTERMATH
 from sim.scenario.build import Start
 
 SUBJECT_IS_CRISIS = frozenset((
@@ -86,6 +88,9 @@ class MigrationBeforeLinks(LayoutMigration):
                 row["crisis"] = crises.get(subject, 0)
             elif kind == kinds.E_INADMISSIBLE:  # about a motion, or about a request that never became one
                 row["crisis"] = crises.get(subject, subject) if subject else 0
+                row["motion"] = 0 if subject in crises or not subject else _refusal_of(row, events, place, rulings)
+            elif kind in AFTERMATH:
+                row["crisis"] = _crisis_behind(row, events, place)
             elif kind in SUBJECT_IS_DEAL and row["detail"] % deals.TERM_BASE in (deals.YES, deals.NO, deals.TROOPS):
                 is_vote = row["detail"] % deals.TERM_BASE != deals.TROOPS
                 wanted = self._requests.get((subject, frozenset((int(row["who"]), int(row["whom"])))))
@@ -105,6 +110,26 @@ class MigrationBeforeLinks(LayoutMigration):
             if row["kind"] in (kinds.E_HAPPENED, kinds.E_CHOSEN) and 0 <= row["subject"] < len(self._effects):
                 return int(row["subject"]) if self._effects[row["subject"]] & {"crisis", "if crisis"} else -1
         return -1
+
+
+def _earlier_today(events: Sequence[np.record], place: int) -> Iterator[np.record]:
+    """Yield the rows before the one at `place` that have its day, latest first."""
+    return takewhile(lambda row: row["day"] == events[place]["day"], (events[earlier] for earlier in reversed(range(place))))
+
+
+def _refusal_of(row: np.record, events: Sequence[np.record], place: int, rulings: Sequence[np.record]) -> int:
+    """Return the serial of the ruling that refused a request, or 0. A day's rows and rulings are in the same order."""
+    key = (row["day"], row["organisation"], row["subject"])
+    refusals = [one for one in rulings if (one["day"], one["organisation"], one["crisis"]) == key and one["reason"]]
+    earlier = sum(one["kind"] == row["kind"] and one["subject"] == row["subject"] for one in _earlier_today(events, place))
+    return int(refusals[earlier]["serial"]) if earlier < len(refusals) else 0
+
+
+def _crisis_behind(row: np.record, events: Sequence[np.record], place: int) -> int:
+    """Return the crisis of a row's state that had its outcome that day or, for a new dispute, broke out; else 0."""
+    cause = kinds.E_CRISIS_OPENED if row["kind"] == kinds.E_DISPUTE_OPENED else kinds.E_OUTCOME
+    causes = (one for one in _earlier_today(events, place) if one["kind"] == cause and row["who"] in (one["who"], one["whom"]))
+    return next((int(one["subject"]) for one in causes), 0)
 
 
 def _decision_of(mobilised: np.record, rulings: Sequence[np.record]) -> np.record | None:

@@ -53,18 +53,20 @@ def describe_meter(situation: Situation, level: str) -> str:
     if level == "trust":
         if not trust.organisation:
             return translate("The chance that allies send troops if you are attacked. You have no allies.")
+        words = translate(
+            "The chance, in per cent, that your allies grant and send troops if you are attacked. "
+            "Each attacker counts by its risk."
+        )
         if not trust.attacker:
-            words = translate("The chance, in per cent, that your allies grant and send troops if armed groups attack you.")
+            votes = translate("The votes shown are for an attack by armed groups.")
             ruling = translate("The council would first have to rule that they are directed from abroad.")
         else:
-            words = translate(
-                "The chance, in per cent, that your allies grant and send troops if {state} attacks you.",
-                state=names.text("states", names.state(trust.attacker)),
-            )
+            attacker = names.text("states", names.state(trust.attacker))
+            votes = translate("The votes shown are for an attack by {state}.", state=attacker)
             ruling = translate("The council would first have to rule that it is an armed attack, not a border incident.")
         if situation.is_appealing():
             words += " " + translate("This is about a future attack. Your present appeal has its own chance.")
-        return f"{words} {ruling}" if trust.upheld is not None else words
+        return " ".join([words, *([votes] if trust.allies else []), *([ruling] if trust.upheld is not None else [])])
     if level == "threat":
         words = translate(
             "The risk of an invasion or a rising within a year, with the fighting under way: {risk}.",

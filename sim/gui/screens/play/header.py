@@ -149,7 +149,7 @@ def _meter_gauge(id: str, level: float, shift: Shift | None, causes: Tip) -> Gau
     gauge = Gauge(id, translate(METER_NAMES[id]), f"{level:.0f}", level, causes=causes)
     if shift is None:
         return gauge
-    trend = None if shift.is_new_subject else ("↑" if shift.after > shift.before else "↓", shift.block().tone)
+    trend = "↑" if shift.after > shift.before else "↓", shift.block().tone
     return gauge._replace(note=f"{shift.block().result}. {shift.cause}", trend=trend)
 
 

@@ -52,8 +52,6 @@ class Shift(NamedTuple):
     before: int
     after: int
     cause: str
-    is_new_subject: bool = False
-    """Whether it now assumes another attacker, so that its two readings cannot be compared."""
 
     @property
     def size(self) -> int:
@@ -62,8 +60,6 @@ class Shift(NamedTuple):
 
     def block(self) -> Block:
         """Return it as the scene shows it."""
-        if self.is_new_subject:
-            return Block("", f"{translate(METER_NAMES[self.level])} {self.after}", "gold", self.cause)
         tone = "good" if (self.after < self.before) == (self.level == "threat") else "danger"
         return Block("", f"{translate(METER_NAMES[self.level])} {self.before} → {self.after}", tone, self.cause)
 
@@ -95,10 +91,8 @@ def shifts_between(game: Game, before: MeterRecord, now: MeterRecord) -> Iterato
     for level, reading in now.readings.items():
         first, last = round(before.readings[level]), round(reading)
         if first != last:
-            old, new = before.explanations[level], now.explanations[level]
-            is_new = [cause.sort for cause in causes_of_change(old, new)] == ["attacker"]
-            cause = "" if is_new else _card_cause(game, before, level, reading)
-            yield Shift(level, first, last, sentence_case(cause or _world_cause(game, before, new)), is_new)
+            cause = _card_cause(game, before, level, reading) or _world_cause(game, before, now.explanations[level])
+            yield Shift(level, first, last, sentence_case(cause))
 
 
 def _card_cause(game: Game, before: MeterRecord, level: str, reading: float) -> str:
@@ -136,10 +130,10 @@ def _world_cause(game: Game, before: MeterRecord, new: Explanation) -> str:
             return translate("Won or lost, the war is over, and with it a risk to your office.")
         return translate("A new danger: {cause}." if is_new else "A danger has passed: {cause}.", cause=label)
     if cause.sort == "attacker" and not cause.about:
-        return translate("You would now need help against armed groups.")
+        return translate("Armed groups now make up more of the risk of an attack.")
     state = states_words(names, names.state(cause.about)) if cause.about in names.states else ""
     if cause.sort == "attacker":
-        return translate("You would now need help against {state}.", state=state)
+        return translate("{state} now makes up more of the risk of an attack.", state=state)
     sentences = BETTER if (cause.by < 0) == (new.level == "threat") else WORSE
     if (sentence := sentences.get("border" if cause.sort == "domestic" else cause.sort)) is None:
         return f"{label}."

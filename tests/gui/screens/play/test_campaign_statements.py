@@ -89,15 +89,6 @@ def test_a_new_voting_rule_is_not_blamed_on_an_ally():
     assert shift.after > shift.before and shift.cause == "The council's new voting rule makes help harder to block."
 
 
-def test_the_chance_of_help_against_another_attacker_is_not_shown_as_a_change():
-    def assume_cuba(_world, record):
-        now = record()
-        return now._replace(readings={"trust": 99.0}, explanations={"trust": now.explanations["trust"]._replace(against="CUB")})
-
-    block = changed_meter(campaign(SIBERIA, until=date(2010, 4, 1)), assume_cuba).block()
-    assert (block.result, block.detail) == ("Chance of help 99", "You would now need help against Cuba.")
-
-
 def test_a_vote_on_the_veto_shows_its_effect_on_the_chance_of_help():
     table = Table.start(*SIBERIA, 84996458, ("hand", "card", "decision", "vote"))
     question = next(one for one in questions(table) if one.kind == VOTE and "majority decides" in one.briefs[0].title)
