@@ -2,7 +2,9 @@
 
 from functools import cache, partial
 from typing import NamedTuple
+from unittest.mock import patch
 
+from sim.game.forecasting import act_rehearsals
 from sim.game.forecasting.act_rehearsals import prospect_of
 from sim.game.review.charter_replay import replay_last_crisis
 from sim.game.turns.baselines import judgement
@@ -14,6 +16,7 @@ from sim.scenario.load import load
 
 NOTHING = "summit:nothing"
 SEARCH_SEEDS = 500_000
+IN_THE_WINDOW = act_rehearsals.REHEARSALS
 FURTHER = 0.5
 """The share of a second step's gain on which Planner counts, since that step may fail or have a price."""
 
@@ -110,8 +113,12 @@ def other_game(scenario):
 
 @cache
 def remembered(scenario, charter, lent, crisis):
-    """Return `kept_under` as a player knows it from another game. It is the same for all seeds, which saves most rehearsals."""
-    return kept_under(other_game(scenario), charter, lent, crisis)
+    """Return `kept_under` as a player knows it from another game. It is the same for all seeds, which saves most rehearsals.
+
+    It has as many rehearsals as the window, since the best of many noisy values is mostly noise.
+    """
+    with patch.object(act_rehearsals, "REHEARSALS", IN_THE_WINDOW):
+        return kept_under(other_game(scenario), charter, lent, crisis)
 
 
 def planner(table):

@@ -25,9 +25,9 @@ def free():
     return build(load("real-timeline"), crises="drawn")
 
 
-def row(kind, who, whom=None, *, day=0, subject=-1, detail=0, value=0.0, organisation=-1):
+def row(kind, who, whom=None, *, day=0, subject=-1, detail=0, value=0.0, organisation=-1, crisis=0):
     state = free().names.state
-    return (DAY + day, kind, state(who), state(whom), organisation, subject, detail, value, max(subject, 0), 0, -1)
+    return (DAY + day, kind, state(who), state(whom), organisation, subject, detail, value, max(subject, crisis), 0, -1)
 
 
 def table(*rows):
@@ -137,7 +137,7 @@ def test_terrorists_make_no_settlement():
 
 
 def test_the_clash_that_opens_a_dispute_is_not_folded():
-    (line,) = texts(*clash(1, "BLR", "UKR", row(kinds.E_DISPUTE_OPENED, "BLR", "UKR", day=9)))
+    (line,) = texts(*clash(1, "BLR", "UKR", row(kinds.E_DISPUTE_OPENED, "BLR", "UKR", day=9, crisis=1)))
     assert line.startswith("A clash begins between Ukraine and Belarus") and "; a lasting dispute opens; " in line
 
 

@@ -71,9 +71,9 @@ def short(events, rulings=(), seed=0, language="en", batch=None):
     return [*lines, *chronicler.rest()]
 
 
-def row(kind, who, whom=None, *, day=0, subject=-1, detail=0, value=0.0, organisation=-1):
+def row(kind, who, whom=None, *, day=0, subject=-1, detail=0, value=0.0, organisation=-1, crisis=0):
     state = free().names.state
-    return (0, DAY + day, kind, state(who), state(whom), organisation, subject, detail, value, max(subject, 0), 0, -1)
+    return (0, DAY + day, kind, state(who), state(whom), organisation, subject, detail, value, max(subject, crisis), 0, -1)
 
 
 def table(*rows):
@@ -135,7 +135,8 @@ def test_a_defeated_junta_gives_way_to_the_same_leader():
     assert texts(
         row(kinds.E_RISK_WEIGHED, "KAZ", detail=history.COUP), row(kinds.E_RISK_CAUSE, "KAZ", detail=history.OF_RECESSION),
         row(kinds.E_CRISIS_OPENED, "KAZ", subject=1, detail=kinds.COUP),
-        row(kinds.E_OUTCOME, "KAZ", day=3, subject=1, detail=theatre.GOVERNMENT_FALLEN), row(kinds.E_LEADER, "KAZ", day=3),
+        row(kinds.E_OUTCOME, "KAZ", day=3, subject=1, detail=theatre.GOVERNMENT_FALLEN),
+        row(kinds.E_LEADER, "KAZ", day=3, crisis=1),
     ) == [
         "A coup begins in Astana, the capital of Kazakhstan, against a background of recession; 3 days later those who "
         "seized power lose it; the leader, Nursultan Nazarbayev, returns to office"

@@ -88,7 +88,7 @@ def loan_brief(seen: Campaign, council: Council, motion: int) -> Brief:
     stands = {appeal.host: Stand(translate("Asks for troops", language), "flame", "gold", asks)}
     if appeal.objector:
         stands[appeal.objector] = Stand(
-            translate("Objects", language), "x", "danger", seen.say(appeal.entry.objectors[appeal.objector])
+            translate("Will abstain", language), "minus", "bad", seen.say(appeal.entry.objectors[appeal.objector])
         )
     note = f"{rule_words(game.space, game.names, focus, kinds.USE_OF_FORCE)} {origin_words(appeal.entry.recorded, language)}"
     return Brief(

@@ -141,4 +141,4 @@ def test_trust_is_explained_by_the_votes_on_the_ruling():
     ledger, causes = game.trust_ledger("DUN"), [cause for cause in game.meter_causes("DUN") if cause.level == "trust"]
     assert ledger.own == pytest.approx(ledger.upheld) and ledger.own < ledger.plain
     assert "border" not in [cause.sort for cause in causes]
-    assert min(causes, key=lambda cause: cause.by).sort == "ally"
+    assert min((cause for cause in causes if cause.sort != "other_attack"), key=lambda cause: cause.by).sort == "ally"

@@ -159,14 +159,14 @@ def test_stationed_troops_start_at_the_town_nearest_to_their_base():
 
 
 @cache
-def real_fronts():
-    return [opened(war) for war in wars(30, seed=3)]
+def real_fronts(count=30):
+    return [opened(war) for war in wars(count, seed=3)]
 
 
 @cache
-def averages(odds, help=0.0, day=0, plan=words.NO_PLAN):
+def averages(odds, help=0.0, day=0, plan=words.NO_PLAN, fronts=30):
     """Return the share of the ground kept, of the objectives lost and of the wars that cost no land, over many fronts."""
-    results = [roll_out(run, row, odds, help, day, plan, runs=20) for run, row in real_fronts()]
+    results = [roll_out(run, row, odds, help, day, plan, runs=20) for run, row in real_fronts(fronts)]
     kept, outcomes = (np.array([one[column] for one in results]) for column in ("kept", "outcome"))
     return kept.mean(), (outcomes == words.TERRITORY_LOST).mean(), np.isin(outcomes, (words.HELD_OUT, words.SETTLED)).mean()
 
@@ -182,8 +182,8 @@ def test_more_or_earlier_help_does_no_worse(odds, helps):
 
 
 def test_each_plan_is_clearly_the_better_one_somewhere_and_the_staff_finds_it():
-    # The line pays only against an enemy that is no stronger: it gains 16 points at these odds, 12 at equal odds and 3 at 1.2.
-    forward, back, staff = (averages(0.9, plan=plan)[2] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
+    # The line pays only against an enemy that is no stronger: about 13 points at these odds, with an error of 5 on 30 fronts.
+    forward, back, staff = (averages(0.9, plan=plan, fronts=180)[2] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
     assert min(forward, staff) > back + 0.1
     forward, back, staff = (averages(3, 0.5, 14, plan)[1] for plan in (words.FORWARD, words.FALL_BACK, words.NO_PLAN))
     assert max(back, staff) < forward - 0.2

@@ -34,6 +34,12 @@ def leaders_utility(war, change=lambda run: None):
     return float(vote_on_troops(run, war.imagine(run), leader_of(run))["utility"])
 
 
+def invaders(war, change):
+    run = war.run()
+    change(run)
+    return call(war_terms.invaders_in, run.space.world, run.setting, run.space.world.crises[war.imagine(run)])
+
+
 def with_army(state, men):
     return lambda run: run.space.world.states["active_military"].__setitem__(state, men)
 
@@ -49,8 +55,10 @@ def test_a_leader_is_never_more_willing_against_a_larger_enemy_once_its_ally_nee
     """Against an enemy that the ally can hold alone, help is needless, and so gains support as the enemy grows."""
     for war in wars(CASES):
         army = max(float(war.run().space.world.states["active_military"][war.target]), 1e5)
-        utilities = [leaders_utility(war, with_army(war.attacker, factor * army)) for factor in (3, 6, 20)]
-        assert (np.diff(utilities) <= TINY).all(), war
+        changes = [with_army(war.attacker, factor * army) for factor in (3, 6, 20)]
+        utilities = [leaders_utility(war, change) for change in changes]
+        is_growing = np.diff([invaders(war, change) for change in changes]) > 0  # lift may limit an attack from overseas
+        assert (np.diff(utilities)[is_growing] <= TINY).all() and utilities[-1] <= utilities[0] + TINY, war
 
 
 def test_an_enemys_rank_and_allies_raise_the_price():

@@ -112,7 +112,8 @@ def test_a_slump_breeds_revolts_and_a_boom_does_not(world):
             total += np.isin(crises["detail"][is_own], (kinds.UNREST, kinds.INSURGENCY, kinds.COUP)).sum()
         return total
 
-    assert revolts(1) <= 1.1 * revolts(0) < revolts(-1)  # a tenth is chance, once the histories have parted
+    chance = max(0.1 * revolts(0), revolts(0) ** 0.5)  # once the histories have parted; the Union has only about ten
+    assert revolts(1) <= revolts(0) + chance < revolts(-1)
 
 
 def test_a_stronger_or_more_hostile_patron_is_no_more_peaceful():

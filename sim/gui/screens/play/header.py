@@ -218,10 +218,13 @@ def _boxes_of(ui: Ui, gauges: Sequence[Gauge], row: Box) -> Iterator[Box]:
         x += wide + gap
 
 
-def draw_player(ui: Ui, header: Header, day: int, is_focusable: bool = False, widest: float = WIDEST) -> None:
-    """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges."""
+def draw_player(
+    ui: Ui, header: Header, day: int, is_focusable: bool = False, widest: float = WIDEST, earlier: tuple[Gauge, ...] | None = None
+) -> None:
+    """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges. `earlier` ones replace its own."""
     for act, course in [(act, course) for last, act, course in header.earlier if day <= last and header.course][:1]:
         header = header._replace(act=act, course=course, gauges=())
+    header = header if earlier is None else header._replace(gauges=earlier)
     draw_header(ui, header.name, " · ".join(filter(None, (format_day(day), header.act))), TITLE - 50.0, header.flag)
     room = ui.screen.w - 2 * EDGE - TITLE - CORNER - (COURSE - 50.0) * bool(header.course)
     c, wide = ui.colours, min(widest * len(header.gauges), room)

@@ -15,7 +15,7 @@ from sim.gui.map.worker import Worker
 from sim.gui.place_names import translated
 from sim.gui.screens.hud.handover import handover
 from sim.gui.screens.play.answers import GAP
-from sim.gui.screens.play.header import CORNER, TITLE, Header, draw_player
+from sim.gui.screens.play.header import CORNER, TITLE, Gauge, Header, draw_player
 from sim.gui.screens.play.narration import NEWS, answer_block
 from sim.gui.screens.play.prompts import Offers, Prompt, offers_under
 from sim.gui.screens.play.question_view import FOOT, HEADING, MOST_TILES, QuestionView, foot_of, passing_label
@@ -82,6 +82,8 @@ class PlayScreen:
         self._last: tuple[Stage, int, float] | None = None
         self._header = Header("", "", ())
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
+        self._before: tuple[Gauge, ...] = ()
+        """A campaign's tokens and forecast at the last answer. They stand until the beats have told what has changed them."""
         self._has_map = False
         self._answer = self._order = ""
         """The titles of the last answer, and of the last one in a fight."""
@@ -130,6 +132,7 @@ class PlayScreen:
         found = self._worker.finish()
         if isinstance(found, Round):
             self.round, self.beat, self.question, self._since = found, 0, QuestionView(self), self.app.now
+            self._before = self._header.gauges if found.header.act and self._answer else ()
             self._header, self._has_ended = found.header, False
             self.summit = SummitView(self, found.prompt.summit) if found.prompt and found.prompt.summit else None
             if not found.header.course:  # its beats have the answer, and the next question may be settled on the map
@@ -220,7 +223,7 @@ class PlayScreen:
         if shown is not None and is_early and self.table.game.scenario.calendar is not None:
             is_early = shown.beats[self.beat].name != NEWS and not stage.aftermath
         if stage.war is None:
-            draw_player(ui, self._header._replace(gauges=()) if is_early else self._header, day)
+            draw_player(ui, self._header, day, earlier=self._before if is_early else None)
         else:
             gauges = tuple(one for one in self._header.gauges if self._header.is_scored and one.level is not None)
             gauges = tuple(one for one in gauges if one.id == "office" or ui.screen.w >= ROOMY)

@@ -42,6 +42,8 @@ def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(se
         assert_readable(stage)
         assert all(note.text != "until the game ends" for note in stage.ui.notes)
         beats.append(screen.round.beats[screen.beat])
+        if beats[-1].stage.call_order:
+            assert any(note.id == "play.gauge.kept" for note in stage.ui.notes)
 
     for prompt in prompts(stage, screen, check):
         for id in prompt.pages[0].previews if prompt.summit else [""]:
