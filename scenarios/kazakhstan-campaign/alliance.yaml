@@ -4,7 +4,7 @@
 parameters:
   own_help: 0  # no patron comes alone, so that the charter decides
   mobilisation_days: 1  # chosen for balance, so that a force on alert comes in time
-  vote_habit: 1.1  # chosen for balance, so that few members besides Uzbekistan ask a price
+  vote_habit: 1.5  # chosen for balance, so that few members besides Uzbekistan ask a price
   patience: 0.5  # no government takes its troops out of a fight of a few weeks
   # Allies count by their men alone. If a refusal also emboldened the attacker, a friendless state would do best not to ask.
   commitment_steadies: 0

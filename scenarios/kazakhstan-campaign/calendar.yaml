@@ -45,6 +45,7 @@ calendar:
             title: "Baku crosses the border"
             text: "Armenia has left the Union, but has remembered the treaty. It asks for soldiers."
             objectors: {UZB: "Wants no war with Baku"}
+        - summit: {day: 1997-06-09, title: "The Yerevan summit"}
       crises:
         - event: saryagash_1997
           label: "Chimkent"
@@ -87,7 +88,6 @@ calendar:
           title: "Rebels will raid Chimkent"
           text: "Islamist bands have wintered well. They will come when the passes open."
     - steps:
-        - summit: {day: 2001-05-28, title: "The Yerevan summit"}
         - appeal:
             event: panj_2001
             label: "The Panj"

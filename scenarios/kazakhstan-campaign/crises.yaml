@@ -113,7 +113,7 @@ events:
       aim: land
       intensity: 0.6
       external: 0.2
-      clarity: 0.45
+      clarity: 0.3
       fire: 0.6
       troops: regulars
       cause: 0.5
@@ -188,7 +188,7 @@ events:
       aim: land
       intensity: 0.6
       external: 1.0
-      clarity: 0.9
+      clarity: 0.6
       delimited: false
       fire: 0.6
       troops: regulars
@@ -242,7 +242,7 @@ events:
       aim: land
       intensity: 0.6
       external: 0.2
-      clarity: 0.7
+      clarity: 0.3
       fire: 0.6
       troops: regulars
       cause: 0.5
@@ -320,7 +320,7 @@ events:
       troops: regulars
       loyalty: 0.9
       enough: 1.0
-      men: 6200
+      men: 4800
       holders: 3000
       places:
         myrzakent: {kind: villages, name: Myrzakent, at: [68.5, 40.68], worth: 0.15, cover: 1.3, km: 10, status: held}
@@ -367,7 +367,7 @@ events:
       aim: land
       intensity: 0.6
       external: 0.2
-      clarity: 0.45
+      clarity: 0.25
       fire: 0.6
       troops: regulars
       cause: 0.5

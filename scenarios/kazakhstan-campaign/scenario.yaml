@@ -40,7 +40,7 @@ bookmarks:
     title: "Six Months of Pay"
     summary: "Rebuild the alliance out of your own garrison's wages."
     briefing: >-
-      A crisis is coming, and you know which. At two summits you may change one thing in the alliance's charter. The 40th Army
+      A crisis is coming, and you know which. At each summit you may change one thing in the alliance's charter. The 40th Army
       guards you, and you have six months of its pay. For each that you spend elsewhere, more men stay in barracks.
     picture: square
     difficulty: middling

@@ -17,8 +17,8 @@ from sim.scenario.load import load
 NOTHING = "summit:nothing"
 SEARCH_SEEDS = 500_000
 IN_THE_WINDOW = act_rehearsals.REHEARSALS
-FURTHER = 0.5
-"""The share of a second step's gain on which Planner counts, since that step may fail or have a price."""
+UNKNOWN = ((0.7, 0),)
+"""The chance and the price that Planner assumes for a step that cannot be tabled today."""
 
 
 def summit_of(table):
@@ -122,24 +122,40 @@ def remembered(scenario, charter, lent, crisis):
 
 
 def planner(table):
-    """Count each promise as a lent token, and look one summit further: in this act, or in the next once that is announced."""
+    """Count each promise as a lent token, and plan the remaining summits of this act, and of the next once that is announced.
+
+    It expects every later vote to have today's chances and prices.
+    """
     seen = summit_of(table)
     if not (is_proposal(table) or is_payment(table)):
         return reader(table)
-    later, owed = seen.next_crisis(), sum(appeal.is_promised for appeal in seen.coming_appeals())
-    announced, is_last_summit = seen.entry.pool.index(seen.crisis), table.question.day >= seen.entry.summits[-1].day
+    entry, later, owed = seen.entry, seen.next_crisis(), sum(appeal.is_promised for appeal in seen.coming_appeals())
+    days = [[step.summit.day for step in act.steps if step.summit] for act in entry.acts]
+    announced, left = entry.pool.index(seen.crisis), sum(day > table.question.day for day in days[seen.act])
     needs, recall = seen.game.setting.step_definitions["needs"].tolist(), partial(remembered, seen.game.setup.scenario)
+
+    @cache
+    def terms(step):
+        if step in seen.in_force() or (needs[step] >= 0 and needs[step] not in seen.in_force()):
+            return UNKNOWN
+        return [(one.passes, len(one.payees)) for one in seen.reform(step).payments.values()]
+
+    @cache
+    def planned(summits, charter, lent, crisis):
+        if not summits:
+            return recall(charter, lent, crisis)
+        failed = best = planned(summits - 1, charter, lent, crisis)
+        for step, after in ((step, charter ^ {step}) for step in range(len(needs))):
+            for passes, price in terms(step) if all(needs[one] < 0 or needs[one] in after for one in after) else ():
+                if tied(seen, after) + lent + price <= seen.tokens.count:
+                    best = max(best, failed + passes * (planned(summits - 1, after, lent + price, crisis) - failed))
+        return best
 
     @cache
     def worth(charter, more):
         lent = seen.tokens.count - tied(seen, seen.in_force()) - seen.at_home() + owed + more
-        now, near = kept_under(seen, charter, lent, announced), (charter, *(charter ^ {step} for step in range(len(needs))))
-        lawful = (one for one in near if all(needs[step] < 0 or needs[step] in one for step in one))
-        if later is not None:
-            return now + max(recall(one, 0, seen.entry.pool.index(later)) for one in lawful)
-        if is_last_summit:
-            return now
-        return now + FURTHER * (max(recall(one, lent, announced) for one in lawful) - recall(charter, lent, announced))
+        now = planned(left, charter, lent, announced) if left else kept_under(seen, charter, lent, announced)
+        return now + (0.0 if later is None else planned(len(days[seen.act + 1]), charter, 0, entry.pool.index(later)))
 
     def gains_by_payment(index):
         charter, today = seen.in_force() ^ {index}, worth(seen.in_force(), 0)
