@@ -2,7 +2,7 @@
 
     python tests/bench/bench_campaign.py SCENARIO [--first SEED] [--seeds N] [--players NAME ...] [--search N]
 
-`--search` looks for Blind's list on so many other seeds. Seeds below 1000 were used for tuning.
+`--search` looks for Blind's list on so many other seeds. Seeds below 2000 were used for tuning.
 """
 
 import argparse
@@ -78,7 +78,7 @@ def measures(games):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenario")
-    parser.add_argument("--first", type=int, default=1000)
+    parser.add_argument("--first", type=int, default=2000)
     parser.add_argument("--seeds", type=int, default=300)
     parser.add_argument("--players", nargs="*", default=[*PLAYERS], choices=[*PLAYERS])
     parser.add_argument("--search", type=int, default=0)
