@@ -23,7 +23,13 @@ from sim.gui.screens.flow.featured_starts import featured_starts
 from sim.gui.screens.flow.routes import game_screen
 from sim.gui.settings import Settings
 
-GAMES = [*((one.world.id, one.state, one.bookmark) for one in featured_starts()), ("real-timeline", "KAZ", "bloody-january")]
+GAMES = [
+    *((one.world.id, one.state, one.bookmark) for one in featured_starts()),
+    ("real-timeline", "KAZ", "bloody-january"),
+    ("kyrgyzstan-campaign", "KGZ", "six-battalions"),
+    ("kazakhstan-campaign", "KAZ", "six-months"),
+    ("siberia-campaign", "SIB", "six-convoys"),
+]
 INVASION = """format: 7
 extends: real-timeline
 start: 2023-03-01

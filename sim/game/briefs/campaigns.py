@@ -34,7 +34,11 @@ def forecast_reading(seen: Campaign, prospect: Prospect, heading: str = "") -> R
     heading = heading or translate("{place}, if it came today", language, place=seen.say(seen.crisis.label))
     result, help = translate("You keep {share}", language, share=points(prospect.kept)), odds_words(HELP, prospect.help, language)
     figures = translate("Chance of troops: {chance}", language, chance=percent(round(prospect.help, 2)))
-    return Reading(heading, result, "gold", help.text, level=prospect.kept / 100, figures=figures)
+    details = [help.text]
+    if prospect.usual is not None:
+        low, high = prospect.usual
+        details.insert(0, translate("Usually {low} to {high}", language, low=round(low), high=points(high)))
+    return Reading(heading, result, "gold", ". ".join(details), level=prospect.kept / 100, figures=figures)
 
 
 def change_effect(seen: Campaign, after: Prospect) -> Effect:

@@ -21,6 +21,8 @@ class Prospect(NamedTuple):
 
     kept: float
     help: float
+    usual: tuple[float, float] | None = None
+    """The points between which the middle four fifths of the rehearsals end. A mean of two prospects has none."""
 
 
 class ActRehearsals:
@@ -51,5 +53,6 @@ class ActRehearsals:
 
 
 def prospect_of(results: np.ndarray) -> Prospect:
-    """Return the means of some rehearsals."""
-    return Prospect(float(results[:, KEPT].mean()), float(results[:, IS_HELPED].mean()))
+    """Return the means and the spread of some rehearsals."""
+    low, high = np.quantile(results[:, KEPT], (0.1, 0.9)).tolist()
+    return Prospect(float(results[:, KEPT].mean()), float(results[:, IS_HELPED].mean()), (low, high))

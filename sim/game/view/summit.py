@@ -113,8 +113,9 @@ class Summit(Campaign):
 
     def expected(self, index: int, payment: Payment) -> Prospect:
         """Return the forecast before the vote. A motion that fails costs nothing."""
-        cases = zip(self.if_passed(index, payment.tokens), self.prospect(), strict=True)
-        return Prospect(*(failed + payment.passes * (passed - failed) for passed, failed in cases))
+        cases = self.if_passed(index, payment.tokens), self.prospect()
+        passed, failed = (np.array([one.kept, one.help]) for one in cases)
+        return Prospect(*(failed + payment.passes * (passed - failed)).tolist())
 
     def _motives(self, before: World, after: World, member: int) -> tuple[Motive, ...]:
         """Split a member's gain by adding one more known risk at a time."""
