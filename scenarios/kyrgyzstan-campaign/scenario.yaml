@@ -21,7 +21,7 @@ bookmarks:
     title: "Six Battalions"
     summary: "Rebuild the alliance before rebels and neighbours test it."
     briefing: >-
-      A crisis is coming, and you know which. At two summits you may change one thing in the alliance's charter. Those who oppose
+      A crisis is coming, and you know which. At each summit you may change one thing in the alliance's charter. Those who oppose
       it have a price. You have six battalions. Any that you lend, or tie to the alliance, is missing on the day.
     picture: pass
     difficulty: middling

@@ -78,8 +78,8 @@ bookmarks:
             lost: "A council took a side in Karabakh, and Baku has read the minutes."
           borders:
             title: "Hold Dushanbe without an expedition"
-            text: "Dushanbe is held, and no council has granted more than peacekeepers."
-            condition: 'place_held(dushanbe) and granted(tajik_civil_war) < "force"'
+            text: "Dushanbe has not fallen, and no council has granted more than peacekeepers."
+            condition: 'outcome(tajik_civil_war) != "government_fallen" and granted(tajik_civil_war) < "force"'
             at: 1994-08-31
             won: "Dushanbe is held, and nobody has had to say \"Afghanistan\"."
             lost: "You wanted Dushanbe, and you wanted it cheaply. That was too much."

@@ -48,17 +48,17 @@ calendar:
         - event: songhua_2013
           label: "Harbin"
           title: "China will fight for the Songhua"
-          text: "The river has moved, and China says that the border has too. Help from Cuba would come too late."
+          text: "The river has moved, and China says that the border has too. A force kept in Cuba comes too late."
           days: 90
         - event: manchuria_2013
           label: "Qiqihar"
           title: "Manchuria will rise in 2013"
-          text: "Its grain goes north and its oil overseas, and it has noticed. Help from Cuba would come too late."
+          text: "Its grain goes north and its oil overseas, and it has noticed. A force kept in Cuba comes too late."
           days: 90
         - event: daqing_2013
           label: "Daqing"
           title: "China will march on Daqing"
-          text: "The Emperor wants your oil. The treaty covers this, but help from Cuba would come too late."
+          text: "The Emperor wants your oil. The treaty covers this, but a force kept in Cuba comes too late."
           days: 90
     - steps:
         - summit: {day: 2014-03-03, title: "The Nueva Gerona summit"}

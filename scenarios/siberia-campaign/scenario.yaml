@@ -41,7 +41,7 @@ bookmarks:
     title: "Six Convoys"
     summary: "Bring the alliance closer before Manchuria needs it."
     briefing: >-
-      A crisis is coming, and you know which. At two summits you may change one thing in the alliance's charter. Six convoys
+      A crisis is coming, and you know which. At each summit you may change one thing in the alliance's charter. Six convoys
       stock your front. Any that you send over the ocean, or tie to the alliance, is missing on the day.
     picture: ice
     difficulty: middling

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from sim.game.briefs.campaigns import announcement, at_home, change_effect, forecast_reading, points, with_forecast
+from sim.game.briefs.campaigns import announcement, at_home, change_effect, forecast_reading, points
 from sim.game.briefs.records import Brief, Caption, Effect, Stand
 from sim.game.briefs.wording import rule_words, states_words
 from sim.game.view.summit import Motive, Payment, Reform, Summit
@@ -125,6 +125,9 @@ def _price(seen: Summit, reform: Reform) -> Effect | None:
         has_veto, keeps_veto = reform.vetoes
         if keeps_veto:
             return Effect(translate("You keep your own veto", language), "second", is_story=True)
+        if reform.blocker and has_veto:
+            text = translate("Only {state} keeps a veto", language, state=_names(seen, [reform.blocker]))
+            return Effect(text, "bad", is_story=True)
         text = translate("You can be outvoted into an ally's war" if has_veto else "You are more easily outvoted", language)
         return Effect(text, "bad", is_story=True)
     return None
@@ -139,10 +142,13 @@ def reform_caption(seen: Summit, reform: Reform) -> Caption:
     ]
     if (most := next(iter(reform.payments.values()))).payees:
         notes.append(translate("If you pay: {chance} to pass.", language, chance=percent(round(most.passes, 2))))
+    if lever_of(reform) == "votes" and not reform.is_repeal:
+        notes.append(translate("A member that is outvoted into a war may leave the alliance, which lowers your score.", language))
     effects = tuple(filter(None, (_opposition(seen, reform), _price(seen, reform))))
     caption = Caption(reform_title(seen, reform), ICONS[lever_of(reform)], effects, note=" ".join(notes))
     after = seen.if_passed(reform.index)
-    caption = with_forecast(seen, caption, after)
+    change = change_effect(seen, after, is_before_payment=most.tokens > 0)
+    caption = caption._replace(effects=(change, *caption.effects))
     return caption._replace(reading=forecast_reading(seen, after, translate("If it passes", language)))
 
 

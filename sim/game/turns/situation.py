@@ -78,9 +78,7 @@ def situation(game: Game, seat: str) -> Description:
         if goal.is_open and not gauges and not (calendar.exists and goal.entry.score is not None):
             line = translate("Goal (weight {weight:g}): {title}. {condition}.", language, **shown)
             lines.append(f"{line} {describe_deadline(names, goal, shown['due'])}")
-    lines += [
-        translate("You still owe your part of this deal, which runs until {until}: {text}.", language, **one) for one in debts
-    ]
+    lines += [translate("You still owe your part of this deal (due date {until}): {text}.", language, **one) for one in debts]
     general = Description("\n".join(lines), facts)
     if (fleet := (convoys := Convoys(game, seat)).fleet()) is not None:
         general = general.then(describe_fleet(convoys, fleet))

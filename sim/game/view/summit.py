@@ -8,8 +8,10 @@ import numpy as np
 from sim.game.forecasting.act_rehearsals import Prospect, prospect_of
 from sim.game.view.campaign import Campaign
 from sim.game.view.subject import cached_until_change
+from sim.rules.compiler import call
 from sim.rules.engine import calendar_forecasts, campaign_forecasts
-from sim.rules.vocab import calendars
+from sim.rules.judgement.terms import can_block
+from sim.rules.vocab import calendars, kinds
 from sim.rules.world.layout import Setting, World
 from sim.scenario.models.campaigns import PlateStepEntry
 
@@ -50,6 +52,7 @@ class Reform(NamedTuple):
         index: Its place in the calendar's `plate_steps`.
         at_home: The tokens at home if it passes unpaid.
         vetoes: Whether the seat can block troops today, and whether it could after the step.
+        blocker: The leading power, if it is another state and could block troops after the step; else "".
         payments: The lawful ones by option, the largest first.
     """
 
@@ -60,6 +63,7 @@ class Reform(NamedTuple):
     is_repeal: bool
     at_home: int
     vetoes: tuple[bool, bool]
+    blocker: str
     members: dict[str, Member]
     payments: dict[str, Payment]
 
@@ -104,7 +108,11 @@ class Summit(Campaign):
             payees = tuple(game.names.states[at] for at in np.flatnonzero(notes["is_paid"]))
             payments[calendars.SUMMITS[option]] = Payment(payees, int(tokens), float(passes))
         vetoes = campaign_forecasts.read_veto(before), campaign_forecasts.read_veto(after)
-        return Reform(index, plate, id, entry, index in self.in_force(), self.at_home(after), vetoes, members, payments)
+        focus = after.now["focus"].item(0)
+        leading = after.organisations["leading"].item(focus)
+        is_blocker = leading >= 0 and call(can_block, after, focus, kinds.USE_OF_FORCE, leading)
+        blocker = game.names.states[leading] if is_blocker and game.names.states[leading] != self.seat else ""
+        return Reform(index, plate, id, entry, index in self.in_force(), self.at_home(after), vetoes, blocker, members, payments)
 
     @cached_until_change
     def if_passed(self, index: int, paid: int = 0) -> Prospect:

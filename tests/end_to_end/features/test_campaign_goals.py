@@ -71,3 +71,8 @@ def test_a_plan_wins_its_two_goals_in_enough_of_twelve_games(seat: str, least: i
 
 def test_a_computer_government_of_uzbekistan_mostly_survives() -> None:
     assert share(life.holds("overthrown(UZB)") for life in lives(UNION[0], 40)) < 1 / 3
+
+
+def test_russia_holds_dushanbe_while_the_city_is_only_contested() -> None:
+    table = Table.start("real-timeline", "RUS", "six-signatures", 1).play_out(lambda _: PASS)
+    assert next(goal for goal in table.game.goals("RUS") if goal.name == "borders").is_won

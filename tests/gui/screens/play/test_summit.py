@@ -3,9 +3,11 @@
 import pytest
 from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_question  # noqa: F401
 
+from sim.game.briefs.summits import reform_caption
 from sim.game.forecasting import act_rehearsals
 from sim.game.session import Game
 from sim.game.turns.baselines import judgement
+from sim.game.turns.table import Table
 from sim.game.view.summit import Summit
 from sim.gui.screens.flow.charter_ending import CharterEnding
 from sim.gui.screens.flow.charter_halves import headline_of
@@ -130,3 +132,11 @@ def test_the_full_map_the_rules_and_the_history_so_far_open_at_a_summit():
     stage.step()
     assert not ending.fault
     stage.app.close()
+
+
+def test_a_proposal_says_who_keeps_a_veto_and_that_its_forecast_is_before_any_payment():
+    table = Table.start("kazakhstan-campaign", "KAZ", "six-months", 7341)
+    seen = Summit(table.game, table.question.seat)
+    texts = {one.id: [effect.text for effect in reform_caption(seen, one).effects] for one in map(seen.reform, (1, 2, 4))}
+    assert "Only Russia keeps a veto" in texts["all-but-one"]
+    assert texts["rebels"][0].startswith("Unpaid, you keep") and texts["alert"][0].startswith("You keep")
