@@ -59,10 +59,10 @@ def variants(world):
 
 
 @cache
-def histories(world, key=None):
+def histories(world, key=None, seeds=SEEDS):
     """Return the states and affinities of each seed in every second year, and the crises that opened."""
     (start, events), states, affinities, crises = variants(world), [], [], []
-    for seed in SEEDS:
+    for seed in seeds:
         run = Run(start, seed)
         run.space.world.events["cancelled"][[index for other, index in events.items() if other != key]] = 1
         for year in range(WORLDS[world][0], start.scenario.span.last.year + 1, 2):
@@ -70,7 +70,7 @@ def histories(world, key=None):
             crises += [part.events[part.events["kind"] == kinds.E_CRISIS_OPENED] for part in run.live(day)]
             states.append(np.array(run.space.world.states))
             affinities.append(np.array(run.space.world.pairs["affinity"]))
-    by_seed = (np.reshape(rows, (len(SEEDS), -1, *rows[0].shape)) for rows in (states, affinities))
+    by_seed = (np.reshape(rows, (len(seeds), -1, *rows[0].shape)) for rows in (states, affinities))
     return *by_seed, np.concatenate(crises)
 
 
@@ -104,16 +104,17 @@ def test_a_shift_never_reverses_and_a_lasting_one_shows_after_ten_years(world, q
 
 @pytest.mark.parametrize("world", WORLDS)
 def test_a_slump_breeds_revolts_and_a_boom_does_not(world):
+    seeds = range(1, 161) if world == "preserved-ussr" else SEEDS  # the Union has only about ten revolts in 16 runs
+
     def revolts(sign):
         total = 0
         for state in WORLDS[world][1]:
-            crises = histories(world, ("gdp", state, sign) if sign else None)[2]
+            crises = histories(world, ("gdp", state, sign) if sign else None, seeds)[2]
             is_own = crises["who"] == variants(world)[0].names.state(state)
             total += np.isin(crises["detail"][is_own], (kinds.UNREST, kinds.INSURGENCY, kinds.COUP)).sum()
         return total
 
-    chance = max(0.1 * revolts(0), revolts(0) ** 0.5)  # once the histories have parted; the Union has only about ten
-    assert revolts(1) <= revolts(0) + chance < revolts(-1)
+    assert revolts(1) <= 1.1 * revolts(0) < revolts(-1)  # a tenth is chance, once the histories have parted
 
 
 def test_a_stronger_or_more_hostile_patron_is_no_more_peaceful():
