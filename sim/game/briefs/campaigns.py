@@ -42,7 +42,7 @@ def forecast_reading(seen: Campaign, prospect: Prospect, heading: str = "") -> R
 
 
 def change_effect(seen: Campaign, after: Prospect, is_before_payment: bool = False) -> Effect:
-    """Return how an answer moves the forecast. One `is_before_payment` if buying its votes would take tokens."""
+    """Return how an answer moves the forecast. With `is_before_payment`, say that buying votes would cost further tokens."""
     before, later = round(seen.prospect().kept), round(after.kept)
     words = translatable("Unpaid, you keep {share}") if is_before_payment else translatable("You keep {share}")
     text = translate(words, seen.game.names.language, share=f"{points(before)} → {points(later)}")

@@ -221,7 +221,10 @@ def _boxes_of(ui: Ui, gauges: Sequence[Gauge], row: Box) -> Iterator[Box]:
 def draw_player(
     ui: Ui, header: Header, day: int, is_focusable: bool = False, widest: float = WIDEST, earlier: tuple[Gauge, ...] | None = None
 ) -> None:
-    """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges. `earlier` ones replace its own."""
+    """Draw the header, without its buttons. With `is_focusable`, Tab stops at the gauges.
+
+    `earlier` gauges are drawn instead of the header's own, which would give away a result that has yet to be shown.
+    """
     for act, course in [(act, course) for last, act, course in header.earlier if day <= last and header.course][:1]:
         header = header._replace(act=act, course=course, gauges=())
     header = header if earlier is None else header._replace(gauges=earlier)

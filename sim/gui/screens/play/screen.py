@@ -83,7 +83,7 @@ class PlayScreen:
         self._header = Header("", "", ())
         """The last stage with its day, and the last header, which stay while the next round is prepared."""
         self._before: tuple[Gauge, ...] = ()
-        """A campaign's tokens and forecast at the last answer. They stand until the beats have told what has changed them."""
+        """A campaign's tokens and forecast at the last answer. They stay on screen while votes and outcomes are shown."""
         self._has_map = False
         self._answer = self._order = ""
         """The titles of the last answer, and of the last one in a fight."""
