@@ -2,10 +2,11 @@
 
     python tests/bench/bench_campaign.py SCENARIO [--first SEED] [--seeds N] [--players NAME ...] [--search N]
 
-`--search` looks for Blind's list on so many other seeds. Seeds below 2000 were used for tuning.
+`--search` looks for Blind's list on so many other seeds. Seeds below 4000 were used for tuning.
 """
 
 import argparse
+import gc
 import multiprocessing
 from collections import Counter
 from functools import partial
@@ -26,6 +27,7 @@ def one_seed(scenario, names, proposals, seed):
     for name in names:
         player = blind(proposals) if name == "blind" else PLAYERS[name]
         games[name] = play(first.clone(), player, name == "reader", name in ("never", "deepest"))
+    gc.collect()  # Planner's recursive caches are cycles that hold whole worlds
     return games
 
 
@@ -78,7 +80,7 @@ def measures(games):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("scenario")
-    parser.add_argument("--first", type=int, default=2000)
+    parser.add_argument("--first", type=int, default=4000)
     parser.add_argument("--seeds", type=int, default=300)
     parser.add_argument("--players", nargs="*", default=[*PLAYERS], choices=[*PLAYERS])
     parser.add_argument("--search", type=int, default=0)

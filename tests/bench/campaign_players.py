@@ -209,7 +209,7 @@ def play(table, player, is_observed=False, is_replayed=False):
             last[seen.act] = facts["outlook"]["score"]
             if "step" in facts:
                 unpaid.append(facts["chance"])
-                last[seen.act] += (1.0 - facts["chance"]) * (seen.prospect().kept - last[seen.act])
+                last[seen.act] += (1.0 - facts["price"]["chance"]) * (seen.prospect().kept - last[seen.act])
         table.play(move)
     steps = [seen.entry.plate_steps[index] for index in sorted(seen.in_force())]
     return Played(

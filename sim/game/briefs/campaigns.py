@@ -41,11 +41,10 @@ def forecast_reading(seen: Campaign, prospect: Prospect, heading: str = "") -> R
     return Reading(heading, result, "gold", ". ".join(details), level=prospect.kept / 100, figures=figures)
 
 
-def change_effect(seen: Campaign, after: Prospect, is_before_payment: bool = False) -> Effect:
-    """Return how an answer moves the forecast. With `is_before_payment`, say that buying votes would cost further tokens."""
+def change_effect(seen: Campaign, after: Prospect) -> Effect:
+    """Return how an answer moves the forecast."""
     before, later = round(seen.prospect().kept), round(after.kept)
-    words = translatable("Unpaid, you keep {share}") if is_before_payment else translatable("You keep {share}")
-    text = translate(words, seen.game.names.language, share=f"{points(before)} → {points(later)}")
+    text = translate("You keep {share}", seen.game.names.language, share=f"{points(before)} → {points(later)}")
     return Effect(text, "good" if later > before else "bad" if later < before else "second")
 
 

@@ -10,7 +10,7 @@ from sim.narration.names import sentence_case
 from sim.rules.vocab import kinds
 from sim.rules.vocab.number_format import percent
 from sim.utils.language.messages import translatable
-from sim.utils.language.translation import translate
+from sim.utils.language.translation import translate, translate_plural
 
 NOTHING = "summit:nothing"
 SLIGHT = 0.05
@@ -106,13 +106,19 @@ def _names(seen: Summit, states: Iterable[str]) -> str:
 
 
 def _opposition(seen: Summit, reform: Reform) -> Effect:
-    language, odds = seen.game.names.language, percent(round(reform.passes, 2))
-    if not reform.opponents:
-        return Effect(translate("Nobody asks a price: {chance} to pass", language, chance=odds))
-    text = translate(
-        "Unpaid: {chance} to pass" if len(reform.payments) > 1 else "You cannot pay: {chance} to pass", language, chance=odds
-    )
-    return Effect(text, "second" if reform.passes >= 0.5 else "bad")
+    language, price = seen.game.names.language, reform.price
+    odds, bought = percent(round(price.passes, 2)), len(price.payees)
+    if bought:
+        text = translate_plural(
+            "Buy {n} vote: {chance} to pass", "Buy {n} votes: {chance} to pass", bought, language, chance=odds
+        )
+    elif not reform.opponents:
+        text = translate("Nobody asks a price: {chance} to pass", language, chance=odds)
+    else:
+        text = translate(
+            "Unpaid: {chance} to pass" if len(reform.payments) > 1 else "You cannot pay: {chance} to pass", language, chance=odds
+        )
+    return Effect(text, "second" if price.passes > 0.5 and not bought else "bad")
 
 
 def _price(seen: Summit, reform: Reform) -> Effect | None:
@@ -134,21 +140,21 @@ def _price(seen: Summit, reform: Reform) -> Effect | None:
 
 
 def reform_caption(seen: Summit, reform: Reform) -> Caption:
-    """Return a proposal with its forecast if it passes unpaid, its chance, its price, and in its note the opponents."""
+    """Return a proposal with its forecast if it passes at its price, its chance, its cost, and in its note the opponents."""
     stands, language = stands_on(seen, reform), seen.game.names.language
     notes = [
         f"{sentence_case(_names(seen, [state]))} ({state}): {stands[state].reason}. {stands[state].demand}."
         for state in reform.opponents
     ]
-    if (most := next(iter(reform.payments.values()))).payees:
+    if reform.price.payees:
+        notes.append(translate("Unpaid: {chance} to pass", language, chance=percent(round(reform.passes, 2))) + ".")
+    elif (most := next(iter(reform.payments.values()))).payees:
         notes.append(translate("If you pay: {chance} to pass.", language, chance=percent(round(most.passes, 2))))
     if lever_of(reform) == "votes" and not reform.is_repeal:
         notes.append(translate("A member that is outvoted into a war may leave the alliance, which lowers your score.", language))
-    effects = tuple(filter(None, (_opposition(seen, reform), _price(seen, reform))))
+    after = seen.preview(reform)
+    effects = tuple(filter(None, (change_effect(seen, after), _opposition(seen, reform), _price(seen, reform))))
     caption = Caption(reform_title(seen, reform), ICONS[lever_of(reform)], effects, note=" ".join(notes))
-    after = seen.if_passed(reform.index)
-    change = change_effect(seen, after, is_before_payment=most.tokens > 0)
-    caption = caption._replace(effects=(change, *caption.effects))
     return caption._replace(reading=forecast_reading(seen, after, translate("If it passes", language)))
 
 

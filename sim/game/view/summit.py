@@ -77,6 +77,12 @@ class Reform(NamedTuple):
         """The chance that it passes unpaid."""
         return self.payments[calendars.SUMMITS[calendars.CALL_VOTE]].passes
 
+    @property
+    def price(self) -> Payment:
+        """The smallest payment with which it is more likely to pass than to fail, or else the largest that is lawful."""
+        payments = [*self.payments.values()]
+        return next((one for one in reversed(payments) if one.passes > 0.5), payments[0])
+
 
 class Summit(Campaign):
     """The summit that is open in a seat's campaign."""
@@ -115,9 +121,13 @@ class Summit(Campaign):
         return Reform(index, plate, id, entry, index in self.in_force(), self.at_home(after), vetoes, blocker, members, payments)
 
     @cached_until_change
-    def if_passed(self, index: int, paid: int = 0) -> Prospect:
+    def if_passed(self, index: int, paid: int) -> Prospect:
         """Return the forecast if the motion on a step passes, and so many tokens are paid for it."""
         return prospect_of(self.rehearsals().results(partial(_suppose, index, paid)))
+
+    def preview(self, reform: Reform) -> Prospect:
+        """Return the forecast if a step passes at its `price`."""
+        return self.if_passed(reform.index, reform.price.tokens)
 
     def expected(self, index: int, payment: Payment) -> Prospect:
         """Return the forecast before the vote. A motion that fails costs nothing."""

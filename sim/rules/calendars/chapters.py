@@ -16,7 +16,7 @@ from sim.rules.judgement.headcount import chance_of_adoption, record_declared_vo
 from sim.rules.judgement.vote import leaning_of, weigh
 from sim.rules.script.interpreter import open_crisis_of
 from sim.rules.vocab import deeds, kinds
-from sim.rules.world.calendars import has_plates, is_chapter
+from sim.rules.world.calendars import compels_all, has_plates, is_chapter
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.deals import add_favour, name_deed
 from sim.rules.world.pools import deployment_slot, end_crisis, proposal_slot
@@ -135,10 +135,9 @@ def send_brigade(world: WorldRows, setting: SettingRows) -> None:
 
 
 @rule
-def lends_token(world: WorldRows, choice: int) -> bool:
+def lends_token(world: WorldRows, setting: SettingRows, choice: int) -> bool:
     """Return True if the state has a token for a force, and sends it: after a yes, or if the charter binds all."""
-    is_bound = world.procedures[world.now[0].focus, kinds.USE_OF_FORCE].limited_format == 0
-    return (choice == kinds.YES or is_bound) and tokens_at_home(world) > 0
+    return (choice == kinds.YES or compels_all(world, setting, world.now[0].focus)) and tokens_at_home(world) > 0
 
 
 @rule
@@ -150,7 +149,7 @@ def answer_request(world: WorldRows, setting: SettingRows, question: int) -> Non
         return
     may_refuse = decision.legal & 1 == 1
     if has_plates(setting):
-        is_lent = chapter.sent == 0.0 and lends_token(world, chapter.choice)
+        is_lent = chapter.sent == 0.0 and lends_token(world, setting, chapter.choice)
         decision.option, decision.chosen_by = 1 if is_lent else 0, kinds.BY_POLICY
         decision.probability = float(decision.option)
         if is_lent:
@@ -270,7 +269,7 @@ def review_chapter(world: WorldRows, setting: SettingRows) -> None:
 @rule
 def suppose_position(world: WorldRows, setting: SettingRows, choice: int, is_granted: bool) -> None:
     """Play the open chapter to its end without the council and the fight: nobody falls, and the appellant holds its ground."""
-    is_sent = is_granted and (lends_token(world, choice) if has_plates(setting) else choice == kinds.YES)
+    is_sent = is_granted and (lends_token(world, setting, choice) if has_plates(setting) else choice == kinds.YES)
     take_position(world, setting, choice)
     foresee_thanks(world, setting, choice, is_sent)
     if is_sent and has_plates(setting):

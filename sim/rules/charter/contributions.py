@@ -6,6 +6,7 @@ from sim.rules.charter.treaty_06_use_of_force import is_off_member_land
 from sim.rules.compiler import rule
 from sim.rules.vocab import contingents, deeds, kinds
 from sim.rules.vocab.arithmetic import ratio
+from sim.rules.world.calendars import compels_all
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.memory import note_deed
 from sim.rules.world.deals import add_favour
@@ -194,6 +195,7 @@ def ask_for_troops(world, setting, motion, force, needed):
             if part > 0.0:
                 world.contingents[force, state].quota = quota
                 committed = is_committed(world, organisation, state, instrument, world.votes[motion, state].choice)
+                committed = committed or compels_all(world, setting, organisation)
                 ask_state(world, force, state, still_owed(world, setting, force, state, part), committed)
                 asked += 1
     return asked

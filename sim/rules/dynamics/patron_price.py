@@ -10,6 +10,7 @@ from sim.rules.vocab import theatre as words
 from sim.rules.vocab.arithmetic import ratio
 from sim.rules.vocab.calendars import FULL
 from sim.rules.vocab.contingents import GUARD_ONLY, NO_CAVEAT
+from sim.rules.world.calendars import has_plates
 from sim.rules.world.chronicle import log_event
 from sim.rules.world.crises.patrons import NO_OR_YES, share_of_help
 from sim.rules.world.deals import add_favour
@@ -28,7 +29,12 @@ PAID_OFF = 6.0
 
 @rule
 def price_of_help(world: WorldRows, setting: SettingRows, crisis: CrisisRow, patron: int, troops: float) -> float:
-    """Return the dependence that some troops cost: more the larger their share of all help, and the more ground is lost."""
+    """Return the dependence that some troops cost: more the larger their share of all help, and the more ground is lost.
+
+    A campaign has no such price: only tokens and promises pay for anything there.
+    """
+    if has_plates(setting):
+        return 0.0
     contest = world.theatres[crisis.theatre]
     price = (
         setting.parameters[0].patron_price * share_of_help(world, crisis, troops) * (1.0 + ratio(contest.taken, contest.wanted))

@@ -25,6 +25,13 @@ def has_plates(setting: SettingRows) -> bool:
 
 
 @rule
+def compels_all(world: WorldRows, setting: SettingRows, organisation: int) -> bool:
+    """Return True in a campaign whose charter binds all to a force. No member can then refuse its part, whoever governs it."""
+    is_binding = world.procedures[organisation, kinds.USE_OF_FORCE].limited_format == 0
+    return has_plates(setting) and organisation == world.now[0].focus and is_binding
+
+
+@rule
 def announced_event(world: WorldRows, setting: SettingRows) -> int:
     """Return the event of the announced crisis."""
     return setting.crisis_definitions[world.calendar[0].announced].event

@@ -122,10 +122,44 @@ def test_the_first_summit_already_knows_the_joint_force():
 @pytest.mark.extended
 def test_a_proposal_says_if_its_opponents_cannot_be_paid():
     table, _ = announcing("vorukh_2010", kyrgyzstan)
-    assert "Unpaid" in table.question.move("summit:adopt:covers:border-wars").text
+    assert "Unpaid: " in table.question.move("summit:adopt:covers:border-wars").text
     table.game.space.world.outcomes["tokens"][table.game.names.state("KGZ")] = 1
     poor = Summit(copy_of(table.game), "KGZ")
     assert "You cannot pay" in reform_caption(poor, poor.reform(0)).effects[1].text
+
+
+@pytest.mark.extended
+def test_a_proposal_shows_the_forecast_after_the_least_payment_that_makes_it_likely_to_pass():
+    paid = set()
+    for seed in range(1, 7):
+        table, seen = kyrgyzstan(seed)
+        for move in table.question.answers[1:-1]:
+            price, tabled = move.facts["price"], table.clone()
+            assert bool(price["pays"]) == (move.facts["chance"] <= 0.5) == ("Buy " in move.text)
+            if price["pays"]:
+                tabled.play(move.id)
+                (answer,) = (one for one in tabled.question.answers[1:] if one.facts["pays"] == price["pays"])
+                assert answer.facts["tokens"] == move.facts["tokens"] - price["tokens"]
+                now, passed = seen.prospect().kept, move.facts["outlook"]["score"]
+                assert answer.facts["outlook"]["score"] == pytest.approx(now + price["chance"] * (passed - now), abs=0.15)
+                paid.add(price["tokens"])
+    assert max(paid) > 0
+
+
+@pytest.mark.extended
+def test_a_binding_charter_binds_the_computers_states_too_and_nobody_names_a_price_in_a_fight():
+    start, outvoted = build(load("kyrgyzstan-campaign")), 0
+    for seed in range(1, 41):
+        run = Run(start, seed)
+        world, player = run.space.world, run.space.world.calendar["state"].item(0)
+        world.procedures["limited_format"][:, kinds.USE_OF_FORCE] = 0
+        world.charters["dissent"] = 2
+        events, rulings = run.finish()
+        forces = [one for one in rulings if one.ruling.verdict == kinds.ADOPTED and one.ruling.instrument in kinds.TROOPS]
+        outvoted += sum((np.delete(one.votes["choice"], player) == kinds.NO).sum() for one in forces)
+        assert set(events["who"][events["kind"] == kinds.E_CONTRIBUTION_REFUSED]) <= {player}
+        assert not np.isin(events["kind"], (kinds.E_PRICE_ASKED, kinds.E_ALLY_TIRED)).any()
+    assert outvoted >= 10
 
 
 def test_a_campaign_allows_no_initiative():
@@ -187,7 +221,7 @@ def test_some_steps_help_only_together(start, event, steps, monkeypatch):
     summits = (Summit(Table.start(*start, seed).game, start[1]) for seed in range(1, 40))
     seen = next(one for one in summits if one.crisis.event == event)
     together = seen.rehearsals().results(lambda world, setting: [suppose_reform(world, setting, step, 0) for step in steps])
-    assert max(seen.if_passed(step).kept for step in steps) < seen.prospect().kept + 2 < prospect_of(together).kept - 5
+    assert max(seen.if_passed(step, 0).kept for step in steps) < seen.prospect().kept + 2 < prospect_of(together).kept - 5
 
 
 @pytest.mark.extended

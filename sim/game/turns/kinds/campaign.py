@@ -59,11 +59,13 @@ class CampaignSummit(Decision):
         return {option: self.seen.reform(calendars.SUMMITS.index(option) - 1) for option in options}
 
     def _reform_facts(self, reform: Reform) -> Facts:
+        price = reform.price
         return {
             "plate": reform.plate, "step": reform.id, "repeals": reform.is_repeal, "tokens": reform.at_home,
             "demands": {state: reform.members[state].demand for state in reform.opponents}, "chance": round(reform.passes, 3),
             "yes": {state: round(member.yes, 2) for state, member in reform.members.items()},
-            **outlook_facts(self.seen.if_passed(reform.index)),
+            "price": {"pays": [*price.payees], "tokens": price.tokens, "chance": round(price.passes, 3)},
+            **outlook_facts(self.seen.preview(reform)),
         }  # fmt: skip
 
     def _payment_facts(self, reform: Reform, option: str) -> Facts:

@@ -15,8 +15,8 @@ def _with_moves(seen: Summit, question: Question) -> tuple[Plate, ...]:
     for plate in plates_of(seen, seen.in_force()):
         chips = [plate.chips[0]]
         for chip, index in zip(plate.chips[1:], indices, strict=False):
-            if question.move(id := move_id(seen.reform(index))):
-                after = seen.if_passed(index)
+            if question.move(id := move_id(reform := seen.reform(index))):
+                after = seen.preview(reform)
                 merit = max(0, round(after.kept) - round(seen.prospect().kept)), round(after.help, 1), after.kept
                 chips.append(chip._replace(move=id, kept=after.kept, merit=merit))
             elif chip.holds:
