@@ -17,6 +17,14 @@ parameters:
   vote_unbound: 0  # a reluctant member votes no, although an abstention would keep its own men at home
   favour_of_troops: 2.5
   slight_of_standing_aside: 0.6
+  advance_speed: 8  # armies without fuel, on roads that nobody has mended since 1983
+  war_wave: 0  # an attacker has no second army with which to answer the ships
+  treaty_bill: 0.7  # chosen for balance, so that the allies feel what a ready or a distant force costs them
+
+routes:  # a convoy carries a battalion and its stores
+  pacific: {carries: 800}
+  canal: {carries: 800}
+  horn: {carries: 800}
 
 organisations:
   CSTO:
@@ -45,6 +53,7 @@ organisations:
         otherwise: statement
       contestable: []
       days: 2
+      leader_pays: 0  # each member keeps its own men, wherever they stand
       term: {renewed_by: itself}
       force: {readiness: 0.2}
       votes:

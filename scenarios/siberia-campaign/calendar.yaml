@@ -24,7 +24,7 @@ calendar:
       plain: "In Cuba"
       any_order: true
       steps:
-        alert: {label: "On alert", title: "Keep the force ready to sail", force: {readiness: 0.95}, ties: 1}
+        alert: {label: "On alert", title: "Keep the force on alert", force: {readiness: 0.95}, ties: 1}
         station: {label: "In Siberia", title: "Base the force in Siberia", force: {station: SIB}, ties: 1}
   acts:
     - steps:
@@ -48,18 +48,18 @@ calendar:
         - event: songhua_2013
           label: "Harbin"
           title: "China will fight for the Songhua"
-          text: "The river has moved, and China says that the border has too. A force kept in Cuba comes too late."
-          days: 90
+          text: "The river has moved, and China says that the border has too. Ships from Cuba could still save Harbin."
+          days: 120
         - event: manchuria_2013
           label: "Qiqihar"
           title: "Manchuria will rise in 2013"
-          text: "Its grain goes north and its oil overseas, and it has noticed. A force kept in Cuba comes too late."
-          days: 90
+          text: "Its grain goes north and its oil overseas, and it has noticed. Towns will fall before a ship arrives."
+          days: 120
         - event: daqing_2013
           label: "Daqing"
           title: "China will march on Daqing"
-          text: "The Emperor wants your oil. The treaty covers this, but a force kept in Cuba comes too late."
-          days: 90
+          text: "The Emperor wants your oil. The treaty covers this, and each convoy at home can fetch 800 men."
+          days: 120
     - steps:
         - summit: {day: 2014-03-03, title: "The Nueva Gerona summit"}
         - appeal:
@@ -82,17 +82,17 @@ calendar:
           label: "Khingan"
           title: "China will fight for the Khingan"
           text: "No surveyor has been in those passes since 1983. Each side's map shows them as its own."
-          days: 90
+          days: 120
         - event: chita_2016
           label: "Chita"
           title: "Armed bands will march on Chita"
           text: "They live on the railway, and they have counted the guards."
-          days: 90
+          days: 120
         - event: kamchatka_2016
           label: "Kamchatka"
           title: "Australia will land in Kamchatka"
           text: "It wants the last submarines. Your allies live within range of its fleet."
-          days: 90
+          days: 120
     - steps:
         - summit: {day: 2017-03-06, title: "The Irkutsk summit"}
         - appeal:
@@ -115,14 +115,14 @@ calendar:
           label: "Qiqihar"
           title: "China will fight for the Nen"
           text: "The marshes have dried, and both sides have sown them."
-          days: 90
+          days: 120
         - event: harbin_2020
           label: "Harbin"
           title: "Harbin will rise in 2020"
           text: "A generation has grown up that does not remember being rescued."
-          days: 90
+          days: 120
         - event: last_war_2020
           label: "Daqing"
           title: "The Emperor will make his last war"
           text: "He is old, and would like to be buried in Manchuria."
-          days: 90
+          days: 120

@@ -42,7 +42,7 @@ bookmarks:
     summary: "Bring the alliance closer before Manchuria needs it."
     briefing: >-
       A crisis is coming, and you know which. At each summit you may change one thing in the alliance's charter. Six convoys
-      stock your front. Any that you send over the ocean, or tie to the alliance, is missing on the day.
+      stock your front and fetch your allies. Any that you lend, or tie to the alliance, is missing on the day.
     picture: ice
     difficulty: middling
     generic_cards: false
