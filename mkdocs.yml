@@ -54,7 +54,9 @@ nav:
       - reference/diagnostics.md
       - reference/answers.md
       - reference/result-files.md
-      - formats.md
+      - reference/formats.md
+      - reference/records.md
+      - reference/upgrading.md
   - Project:
       - development.md
       - credits.md

@@ -22,7 +22,7 @@ from sim.rules.world.uncertainty import words_of
 from sim.utils.escaping import as_json
 
 FORMAT = 8
-"""The format of result folders and archives; see docs/formats.md#result-folders."""
+"""The format of result folders and archives; see docs/reference/formats.md#result-folders."""
 LIBRARIES = ("numpy", "numba", "polars", "mesa")
 """The libraries whose versions are recorded in the run metadata."""
 

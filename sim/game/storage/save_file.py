@@ -1,7 +1,8 @@
 """The container of a saved game: written atomically, checksummed, and bounded in size before anything is decompressed.
 
 Layout: a line that names the format; the length of the header in 8 bytes; the header as JSON; the content, compressed with zlib;
-a SHA-256 of all of that. `docs/formats.md#saved-games` describes header and content. Nothing in a save is ever executed.
+a SHA-256 of all of that. `docs/reference/formats.md#saved-games` describes header and content. Nothing in a save is ever
+executed.
 """
 
 import hashlib

@@ -1,7 +1,8 @@
 """Save, load, list and verify games.
 
 A save stores the past (chronicle, votes, charts, ledgers and a checkpoint of every month of every branch), its scenario and its
-goals. It opens under later rules with the same past and results, and depends on no other file. See `docs/formats.md#saved-games`.
+goals. It opens under later rules with the same past and results, and depends on no other file.
+See `docs/reference/formats.md#saved-games`.
 """
 
 import math

@@ -201,7 +201,7 @@ def test_the_shipped_records_load_without_warnings(start):
 
 
 def test_the_example_in_the_manual_is_valid(tmp_path):
-    page = (ROOT / "docs" / "formats.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs" / "reference" / "records.md").read_text(encoding="utf-8")
     (tmp_path / "record.yaml").write_text(re.findall(r"```text\n(.*?)```", page, re.DOTALL)[0], encoding="utf-8")
     assert read_occasions(tmp_path / "record.yaml")[0].troops == 2500
 
