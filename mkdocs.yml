@@ -42,8 +42,6 @@ nav:
       - glossary.md
       - validation.md
       - majority-voting.md
-      - game-balance.md
-      - performance.md
   - Reference:
       - scenarios/README.md
       - reference/game.md
@@ -59,5 +57,7 @@ nav:
       - reference/upgrading.md
   - Project:
       - development.md
+      - development/game-balance.md
+      - development/performance.md
       - credits.md
       - CHANGELOG.md

@@ -32,8 +32,8 @@ COMMAND = "python tests/bench/figures.py"
 BLOCK = re.compile(r"^<!-- figures: ([\w-]+) -->\n(.*?)^<!-- end of figures -->$", re.MULTILINE | re.DOTALL)
 VERSION = re.compile(r"^Version (\d[\w.]*), ", re.MULTILINE)
 
-VALIDATION, STUDY = "docs/validation.md", "docs/majority-voting.md"
-BALANCE, PERFORMANCE = "docs/game-balance.md", "docs/performance.md"
+EXPERIMENTS, VALIDATION, STUDY = "docs/experiments.md", "docs/validation.md", "docs/majority-voting.md"
+BALANCE, PERFORMANCE = "docs/development/game-balance.md", "docs/development/performance.md"
 STORIES = (
     "ballot-2010", "karabakh-2020-article-4", "karabakh-settled-1997", "nato-georgia-armenia", "no-maidan-2014",
     "no-renewal-1999", "preserved-ussr", "preserved-ussr-federation", "ecowas", "fourteen-votes", "nato",
@@ -63,7 +63,7 @@ def scenario_pages(suffix: str, scenarios: Sequence[str]) -> dict[str, str]:
 
 GROUPS = {
     "counts": Group("scenario_results:count_content", {"content": "scenarios/README.md"}),
-    "first-output": Group("first_output:measure_first_output", {"first-output": "docs/experiments.md"}),
+    "first-output": Group("first_output:measure_first_output", {"first-output": EXPERIMENTS}),
     "what-if": Group("first_output:measure_what_if", dict.fromkeys(("what-if-output", "two-histories"), "README.md")),
     "hindcasts": Group(
         "hindcasts:measure_hindcasts",
@@ -99,7 +99,7 @@ GROUPS = {
     "war-questions": Group("war_questions:measure_war_questions", {"war-questions": BALANCE}),
     "ladder": Group("skill:measure_ladder", {"ladder": "docs/programs.md"}),
     "speed": Group(
-        "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": PERFORMANCE}, is_timed=True
+        "speed:measure_speed", {"headline-speed": "README.md", "runs": PERFORMANCE, "batches": EXPERIMENTS}, is_timed=True
     ),
     "play-speed": Group("play_speed:measure_play_speed", {"play-speed": PERFORMANCE}, is_timed=True),
     "compiling": Group("compiling:measure_compiling", {"compiling": PERFORMANCE}, is_timed=True),
