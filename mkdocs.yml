@@ -49,6 +49,8 @@ nav:
       - reference/cli.md
       - reference/python-api.md
       - reference/scenario-format.md
+      - reference/playable-content.md
+      - reference/calendars.md
       - reference/diagnostics.md
       - reference/answers.md
       - reference/result-files.md

@@ -9,7 +9,7 @@ import yaml
 from sim.scenario.reader.strict_yaml import read_text
 
 DOCS = Path(__file__).resolve().parents[3] / "docs"
-PAGES = sorted(DOCS.glob("*.md"))
+PAGES = sorted(DOCS.rglob("*.md"))
 TEXT = "\n".join(page.read_text(encoding="utf-8") for page in PAGES)
 _BLOCK = re.compile(r"^```yaml\n# (step|recipe|extending)\b[^\n]*\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _MISTAKE = re.compile(r"^\| `(.+?)` \| `([a-z-]+)` \| (.+) \|$", re.MULTILINE)
