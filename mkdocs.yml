@@ -49,6 +49,7 @@ nav:
       - reference/cli.md
       - reference/python-api.md
       - reference/scenario-format.md
+      - reference/scenario-rules.md
       - reference/playable-content.md
       - reference/calendars.md
       - reference/diagnostics.md
