@@ -48,10 +48,12 @@ nav:
       - equations.md
       - reference/cli.md
       - reference/python-api.md
+      - reference/seats.md
       - reference/scenario-format.md
       - reference/scenario-rules.md
       - reference/playable-content.md
       - reference/calendars.md
+      - reference/table-import.md
       - reference/diagnostics.md
       - reference/answers.md
       - reference/result-files.md
