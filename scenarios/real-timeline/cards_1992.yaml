@@ -1915,7 +1915,7 @@ cards:
     speaker: {office: envoy, of: KAZ, title: "Envoy from Almaty", line: "The steppe is ours. Your sky begins at the gate."}
     title: "Rent for Baikonur"
     text: >-
-      Your spaceport is now in Kazakhstan, which asks for 115 million dollars a year. You could pay, or set the rent against
+      Your spaceport is now in Kazakhstan, which asks for 115 million dollars in rent. You could pay, or set the rent against
       Kazakhstan's debts and pay nothing. Almaty is your most important vote in the council.
     stake: "Kazakhstan's goodwill"
     answers:

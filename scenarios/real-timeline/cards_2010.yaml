@@ -1627,7 +1627,7 @@ cards:
       line: "One union, one tariff. On oil there are two."
     title: "Minsk wants duty-free oil"
     text: >-
-      Belarus will join your customs union only if it gets oil free of duty, which costs you four billion dollars a year. Its
+      Belarus will join your customs union only if it gets oil free of duty, which costs you four billion dollars. Its
       president faces an election in December. Your television has a hostile film about him ready.
     stake: "The price of Belarus's loyalty"
     answers:

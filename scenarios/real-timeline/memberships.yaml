@@ -18,7 +18,7 @@ events:
     at: 1993-09-21
     if: >-
       not member(AZE, CSTO) and affinity(AZE, RUS) > -0.5 and present(RUS) and loyalty(RUS) > -0.5 and loyalty(AZE) > -0.5
-      and not at_war(AZE, RUS) and fact(alliance)
+      and not at_war(AZE, RUS) and fact(alliance) and status(AZE, CSTO) != 'signatory'
     do:
       - pressure: {kind: aid, from: RUS, on: AZE, strength: 0.5, days: 240}
       - invite: {organisation: CSTO, state: AZE}
@@ -34,7 +34,7 @@ events:
     at: 1993-12-06
     if: >-
       not member(GEO, CSTO) and affinity(GEO, RUS) > -0.6 and present(RUS) and loyalty(RUS) > -0.5 and loyalty(GEO) > -0.5
-      and not at_war(GEO, RUS) and fact(alliance)
+      and not at_war(GEO, RUS) and fact(alliance) and status(GEO, CSTO) != 'signatory'
     do:
       - pressure: {kind: aid, from: RUS, on: GEO, strength: 0.6, days: 240}
       - invite: {organisation: CSTO, state: GEO}
@@ -46,7 +46,9 @@ events:
     title: "Belarus is asked to accede to the Collective Security Treaty"
     in_article: false
     at: 1993-12-28
-    if: "not member(BLR, CSTO) and loyalty(BLR) > -0.5 and not at_war(BLR, RUS) and fact(alliance)"
+    if: >-
+      not member(BLR, CSTO) and loyalty(BLR) > -0.5 and not at_war(BLR, RUS) and fact(alliance)
+      and status(BLR, CSTO) != 'signatory'
     do:
       - invite: {organisation: CSTO, state: BLR}
     source: "decisions.yaml blr_accession_1993: acceded 1993-12-31"

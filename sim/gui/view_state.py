@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any
 from sim.game.session import Game
 from sim.game.turns.questions import VOTE, Turn
 from sim.game.turns.schedule import Schedule
+from sim.game.view.campaign import Campaign
 from sim.gui.date_format import translate_refusal
 from sim.gui.i18n import translate
 from sim.gui.view_saving import SavingState
@@ -92,6 +93,11 @@ class View(SavingState):
         if self.game.branch.number != branch:
             self.tell(translate("You changed the past: this is now {name}.", name=self.game.branch.name), "info")
         return True
+
+    @property
+    def gives_orders(self) -> bool:
+        """Whether somebody plays, and may take initiatives. In a campaign of reforms, only summits and appeals decide."""
+        return self.seat is not None and not Campaign(self.game, self.seat).exists
 
     # -- time ---------------------------------------------------------------------------------------------------------
 

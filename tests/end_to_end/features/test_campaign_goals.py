@@ -1,6 +1,6 @@
 """Deliberate play wins the campaigns' goals within the hour's game, and a computer government meets their tests sensibly."""
 
-from datetime import date
+from datetime import date, timedelta
 from itertools import islice
 
 import pytest
@@ -8,6 +8,10 @@ from end_to_end.features.branching import lives, share
 
 from sim.game.turns.questions import PASS, Move
 from sim.game.turns.table import Table
+from sim.rules.engine.run import Run
+from sim.rules.vocab import kinds
+from sim.scenario.build import build
+from sim.scenario.load import load
 
 pytestmark = pytest.mark.extended
 
@@ -76,3 +80,16 @@ def test_a_computer_government_of_uzbekistan_mostly_survives() -> None:
 def test_russia_holds_dushanbe_while_the_city_is_only_contested() -> None:
     table = Table.start("real-timeline", "RUS", "six-signatures", 1).play_out(lambda _: PASS)
     assert next(goal for goal in table.game.goals("RUS") if goal.name == "borders").is_won
+
+
+@pytest.mark.parametrize("state", ["AZE", "GEO", "BLR"])
+def test_a_state_that_has_just_signed_is_not_pressed_to_sign(state, tmp_path) -> None:
+    event, file = f"{state.lower()}_invited_1993", tmp_path / "early.yaml"
+    day = load("real-timeline").scenario.events[event].at
+    early = f"{{at: {day - timedelta(3)}, do: [sign: {{organisation: CSTO, states: [{state}]}}]}}"
+    file.write_text(f"format: 9\nextends: real-timeline\nevents:\n  early: {early}\n", "utf-8")
+    for scenario, fired in (("real-timeline", 1), (file, 0)):
+        run = Run(start := build(load(scenario)), 1)
+        run.simulate(day.toordinal() + 2)
+        assert run.space.world.events["fired"][start.names.event(event)] == fired
+    assert kinds.SEAT_STATUSES[run.space.world.seats["status"][0, start.names.state(state)]] == "signatory"

@@ -212,16 +212,31 @@ def test_a_fault_in_the_charter_is_not_blamed_on_the_plates(tmp_path):
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize(("start", "event", "steps"), [
-    (("kazakhstan-campaign", "KAZ", "six-months"), "saryagash_1997", (0, 2)),  # the attacker has a veto
-    (("siberia-campaign", "SIB", "six-convoys"), "manchuria_2013", (1, 2, 5)),  # and here, help is an ocean away
-])  # fmt: skip
-def test_some_steps_help_only_together(start, event, steps, monkeypatch):
+def test_some_steps_help_only_together(monkeypatch):
     monkeypatch.setattr(act_rehearsals, "REHEARSALS", 64)
-    summits = (Summit(Table.start(*start, seed).game, start[1]) for seed in range(1, 40))
-    seen = next(one for one in summits if one.crisis.event == event)
+    summits = (Summit(Table.start("kazakhstan-campaign", "KAZ", "six-months", seed).game, "KAZ") for seed in range(1, 40))
+    seen, steps = next(one for one in summits if one.crisis.event == "saryagash_1997"), (0, 2)  # the attacker has a veto
     together = seen.rehearsals().results(lambda world, setting: [suppose_reform(world, setting, step, 0) for step in steps])
     assert max(seen.if_passed(step, 0).kept for step in steps) < seen.prospect().kept + 2 < prospect_of(together).kept - 5
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(("convoys", "steps", "men"), [(1, (0, 2), 800), (3, (0, 2), 2400), (1, (0, 2, 5), None)])
+def test_siberias_convoys_at_home_carry_its_allies_unless_they_are_based_there(convoys, steps, men):
+    tables = (Table.start("siberia-campaign", "SIB", "six-convoys", seed) for seed in range(1, 40))
+    table = next(one for one in tables if Summit(one.game, "SIB").crisis.event == "songhua_2013")
+    day, me = date(2013, 5, 13).toordinal(), table.game.names.state("SIB")
+    run = Run(build(load("siberia-campaign")), table.game.setup.seed)
+    run.simulate(day - 2)
+    world = run.space.world
+    for step in sorted(set(steps) - set(world.plate_steps["in_force"].nonzero()[0])):
+        suppose_reform(world, table.game.setting, step, 0)
+    if 5 not in steps and world.plate_steps["in_force"][5]:
+        suppose_reform(world, table.game.setting, 5, 0)
+    world.outcomes["tokens"][me] = convoys
+    run.simulate(day + 10)
+    sent = np.delete(world.contingents["troops"][world.deployments["host"] == me], me, axis=1).sum()
+    assert sent > 2400 if men is None else sent == pytest.approx(men)
 
 
 @pytest.mark.extended

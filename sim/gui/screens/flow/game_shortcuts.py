@@ -52,7 +52,7 @@ def panel_shortcuts(view: View, show: Callable[[str], None]) -> list[Shortcut]:
     return [
         Shortcut(f"open.{panel}", translate(title), icon, partial(show, panel), action, view.panel == panel)
         for panel, icon, action, title in OPENINGS
-        if view.seat or panel != "actions"
+        if view.gives_orders or panel != "actions"
     ]
 
 
@@ -72,7 +72,7 @@ def time_shortcuts(view: View) -> list[Shortcut]:
             Shortcut("time.crisis", translate("Next crisis"), "flame", crisis, "step_event"),
             Shortcut("time.latest", translate("Latest day"), "skip-forward", latest),
         ]
-    elif not game.cabinets and not game.is_over:
+    elif view.gives_orders and not game.cabinets and not game.is_over:
         toggle = partial(setattr, view, "stops_monthly", not view.stops_monthly)
         steps.append(Shortcut("time.monthly", translate("Stop every month"), "pause", toggle, "pause", view.stops_monthly))
     return steps

@@ -120,7 +120,7 @@ def crisis_screen(app: "App", view: View, serial: int) -> StillScreen:
         return StillScreen(app, *pages, partial(_beat_page, scene, OUTCOME))
     pages += [partial(_fight_page, view, scene)] if theatre_of(game.space, serial) >= 0 else []
     orders = [Control(one.id, one.title, "swords", one.follow, "") for one in crisis_topics(view, serial) if one.follow]
-    if view.seat:
+    if view.gives_orders:
         open_orders = partial(view.open, "actions", f"states.{game.names.states[record.target]}")
         orders.append(Control("orders", translate("Diplomacy"), "handshake", open_orders, "o"))
     return StillScreen(app, *pages, orders=orders)

@@ -124,6 +124,8 @@ def test_the_full_map_the_rules_and_the_history_so_far_open_at_a_summit():
     assert "5 points" in dict(calendar_rules(screen.view))["You keep"]
     stage.click("play.map")
     assert isinstance(stage.app.top, GameScreen)
+    stage.step()
+    assert {"open.actions", "open.history", "time.monthly"} & {note.id for note in stage.ui.notes} == {"open.history"}
     for panel in ("history", "actions", "handbook"):
         screen.view.open(panel)
         stage.step()
@@ -134,9 +136,9 @@ def test_the_full_map_the_rules_and_the_history_so_far_open_at_a_summit():
     stage.app.close()
 
 
-def test_a_proposal_says_who_keeps_a_veto_and_that_its_forecast_is_before_any_payment():
+def test_a_proposal_says_who_keeps_a_veto_and_which_payment_its_forecast_counts():
     table = Table.start("kazakhstan-campaign", "KAZ", "six-months", 7341)
     seen = Summit(table.game, table.question.seat)
     texts = {one.id: [effect.text for effect in reform_caption(seen, one).effects] for one in map(seen.reform, (1, 2, 4))}
     assert "Only Russia keeps a veto" in texts["all-but-one"]
-    assert texts["rebels"][0].startswith("Unpaid, you keep") and texts["alert"][0].startswith("You keep")
+    assert texts["all-but-one"][1].startswith("Buy ") and texts["alert"][1].startswith("Nobody asks a price")
