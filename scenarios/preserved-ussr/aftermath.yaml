@@ -77,21 +77,21 @@ events:
             pay:
               title: "Make good their losses"
               narrative: "{leader} repaid what the south had lost in Moscow's banks"
-              text: "They stay, and you give up nothing but cash."
+              text: "They drop the threat, and you give up nothing but cash."
               if: "balance(union) >= 900"
               weight: "balance(union) / 200 * (1 - 0.5 * hardness(UNI)) * (1 + 0.5 * loyalty(UNI))"
               do: [{shift: {balance: union, by: -900}}]
             tax:
               title: "Give up the Union tax"
               narrative: "{leader} gave up the Union's tax to keep the south from leaving"
-              text: "They stay. You live on contributions again."
+              text: "They drop the threat. You live on contributions again."
               if: "variable(tax-clause) == 2"
               weight: "0.2 * (1 - 0.9 * hardness(UNI))"
               do: [{set: {variable: tax-clause, to: 1}}, {shift: {variable: goodwill, by: 0.02}}]
             army:
               title: "Pay them with the army"
               narrative: "{leader} shared out the armed forces to keep the south from leaving"
-              text: "They stay. All forces are shared out, the rockets to Russia."
+              text: "They relent. The army is shared out, the rockets to Russia."
               if: "variable(army-clause) > 0 and commands(UNI, rocket-forces)"
               weight: "0.5 * (2 - variable(army-clause)) * (1 - 0.9 * hardness(UNI)) * (1 - 0.5 * loyalty(UNI))"
               do: [{set: {variable: army-clause, to: 0}}, {shift: {variable: goodwill, by: 0.02}}]

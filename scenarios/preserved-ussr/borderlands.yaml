@@ -430,8 +430,8 @@ events:
           title: "Two guarantees"
           presumes: "fact(union-army) and member(AZE, USS) and crisis_open(karabakh-war)"
           text: >-
-            The Union treaty promises Azerbaijan its borders. The security treaty promises Armenia help. Both capitals have sent
-            the relevant page to the same general.
+            The Union treaty promises Azerbaijan its borders. Armenia says that Moscow has promised it help. Both capitals have
+            written to the same general.
           days: 14
           recorded: between
           options:

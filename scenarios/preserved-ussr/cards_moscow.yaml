@@ -49,8 +49,8 @@ cards:
     speaker: {office: minister}
     title: "What is left in the vault"
     text: >-
-      The state bank has counted the gold, and there is less than anybody thought. Sold in Zurich, it would pay the army for a few
-      months. The republics consider it theirs.
+      The state bank has counted the gold, and there is less than anybody thought. Sold in Zurich, it would help to pay the army.
+      The republics consider it theirs.
     stake: "Cash now, or the republics' trust"
     answers:
       sell:
@@ -84,8 +84,8 @@ cards:
     speaker: {office: commander}
     title: "Home from Germany"
     text: >-
-      The divisions withdrawn from Germany are wintering in tents near Smolensk with their families. Bonn has sent money for
-      flats. Your finance minister has other plans for it.
+      The divisions withdrawn from Germany are living in tents near Smolensk with their families. Bonn has sent money for flats.
+      Your finance minister has other plans for it.
     stake: "The loyalty of the Moscow district"
     answers:
       flats:
@@ -179,7 +179,7 @@ cards:
         title: "Keep bread cheap"
         icon: home
         works:
-          says: "People are grateful, and the subsidy stays in your budget."
+          says: "People are grateful, and the subsidy costs 20 million more each month."
           narrative: "{leader} turned down a loan from the International Monetary Fund to keep bread cheap"
           do:
             - shift: {variable: goodwill, by: 0.03}
@@ -188,7 +188,7 @@ cards:
       says: "The mission flies home."
     again:
       - text: >-
-          The Fund's mission has learned that farmers feed bread to their pigs, since it is cheaper than grain. Another billion is
+          The Fund's mission is back. Whatever the decrees say, bread is so cheap that farmers feed it to their pigs. A billion is
           on the table, on the old condition.
 
   regional-governors:
@@ -236,7 +236,7 @@ cards:
     bookmark: the-union-that-stayed
     seats: [UNI]
     rate: 0.3
-    if: "most_back_pay(UNI) >= 2 and commands(UNI, black-sea-fleet)"
+    if: "most_back_pay(UNI) >= 2 and commands(UNI, black-sea-fleet) and back_pay(black-sea-fleet) >= 1"
     presumes: "year < 2002"
     place: capital
     picture: harbour
@@ -280,9 +280,9 @@ cards:
     speaker: {office: chief of staff}
     title: "An army for another war"
     text: >-
-      The districts still stand ready to reach the Rhine in a week. Retiring a third of their officers would balance the budget.
+      The districts still stand ready to reach the Rhine in a week. Retiring three officers in ten would free equipment for sale.
       Each of them has a pistol and a vote.
-    stake: "The deficit or the officers"
+    stake: "The budget or the officers"
     answers:
       cut:
         title: "Retire them"
@@ -300,7 +300,7 @@ cards:
         title: "Promise to keep every division"
         icon: arms
         works:
-          says: "The garrison towns are yours, and the budget grows."
+          says: "The garrison towns are yours. It costs 25 million a month."
           narrative: "{leader} promised the army that no division would be cut"
           do:
             - shift: {opinion: [RUS, USS], by: 0.04}

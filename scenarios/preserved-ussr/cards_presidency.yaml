@@ -13,8 +13,8 @@ cards:
     speaker: {office: minister}
     title: "The creditors' question"
     text: >-
-      The Soviet Union borrowed about 70 billion dollars, and the banks would like to know who it is now. You can sign for all of
-      it, or send each republic its share.
+      The Soviet Union borrowed about 70 billion dollars, and the banks would like to know who it is now. You can bear the cost
+      alone, or bill each republic for its share. Either way, the banks will come to you.
     stake: "The Union's credit or its budget"
     answers:
       all:
@@ -28,11 +28,11 @@ cards:
             - shift: {variable: goodwill, by: 0.04}
             - shift: {affinity: [UNI, USA], by: 0.1, lasting: true}
       shares:
-        title: "Send each republic its share"
+        title: "Bill each republic for its share"
         icon: money
         works:
           says: "They pay 15 million a month between them, and ask what else the Union is for."
-          narrative: "{leader} divided the Soviet debt among the republics"
+          narrative: "{leader} billed the republics for their shares of the Soviet debt"
           do:
             - shift: {revenue: union, by: 15}
             - shift: {variable: goodwill, by: -0.03}
@@ -107,8 +107,8 @@ cards:
         title: "Wait for the citizenship laws"
         icon: arms
         works:
-          says: "Russians approve. The West stops lending, and NATO gains friends."
-          narrative: "{leader} kept troops in the Baltic states for the sake of their Russians, and the West stopped lending"
+          says: "Russians approve. The West will not lend, and NATO gains friends."
+          narrative: "{leader} kept troops in the Baltic states for the sake of their Russians, and the West refused to lend"
           do:
             - shift: {opinion: [RUS, USS], by: 0.06}
             - shift: {variable: nato_weight, by: 0.05}
@@ -136,19 +136,19 @@ cards:
         title: "Cut Russia's contribution"
         icon: money
         works:
-          says: "Russia pays 80 million less each month, and thinks again."
+          says: "Russia owes 80 million less each month, and thinks again."
           narrative: "{leader} answered a Russian campaign to leave the Union by cutting Russia's contribution"
           do:
             - shift: {contribution: [RUS, union], by: -80}
             - shift: {opinion: [RUS, USS], by: 0.1}
         if: "contribution(RUS, union) >= 80"
       posts:
-        title: "Give Russia the great ministries"
+        title: "Give Russia more ministries"
         icon: pledge
         costs: {influence: 3}
         works:
           says: "Russians like the Union better. Everybody else likes it less."
-          narrative: "{leader} answered a Russian campaign to leave the Union by giving Russia the great ministries"
+          narrative: "{leader} answered a Russian campaign to leave the Union by giving Russia more ministries"
           do:
             - shift: {opinion: [RUS, USS], by: 0.13}
             - shift: {variable: goodwill, by: -0.04}
@@ -220,8 +220,8 @@ cards:
         icon: home
         costs: {influence: 2}
         works:
-          says: "The Kremlin sells its dachas. It brings in little, and is noticed."
-          narrative: "{leader} sold the Kremlin's dachas rather than ask the republics for more money"
+          says: "The Kremlin sells some dachas. It brings in little, and is noticed."
+          narrative: "{leader} sold some of the Kremlin's dachas rather than ask the republics for more money"
           do:
             - shift: {balance: union, by: 150}
             - shift: {variable: goodwill, by: 0.02}
@@ -254,8 +254,8 @@ cards:
         title: "Sell tanks to Iran"
         icon: arms
         works:
-          says: "The till holds 600 million more. The West stops lending."
-          narrative: "the Union sold tanks to Iran to pay its garrisons, and the West stopped lending"
+          says: "The till holds 600 million more. The West will not lend."
+          narrative: "the Union sold tanks to Iran to pay its garrisons, and the West refused to lend"
           do:
             - shift: {balance: union, by: 600}
             - shift: {affinity: [UNI, USA], by: -0.15, lasting: true}
@@ -266,7 +266,7 @@ cards:
         costs: {influence: 3}
         works:
           says: "The till holds 300 million more."
-          narrative: "{leader} emptied the presidential reserve to pay the garrisons"
+          narrative: "{leader} raided the ministries' reserves to pay the garrisons"
           do: [{shift: {balance: union, by: 300}}]
     leave:
       says: "The officers keep their second jobs."
@@ -276,7 +276,7 @@ cards:
           in Moscow to look at tractors, of the kind with turrets.
       - text: >-
           Officers' wives are blocking a runway, and the pilots bring them tea. The pay office has nothing. The depots still have
-          tanks, and your reserve fund a last drawer.
+          tanks, and the ministries a last drawer.
 
   warhead-treaty:
     bookmark: the-union-that-stayed
@@ -319,7 +319,7 @@ cards:
       says: "The delegations stay in Geneva."
     again:
       - text: >-
-          The last arms treaty is running out, and half of your missiles are older than their crews. Washington would pay to have
+          The arms talks have opened again, and half of your missiles are older than their crews. Washington would pay to have
           fewer of them.
 
   one-tariff:
@@ -583,7 +583,7 @@ cards:
     speaker: {office: minister}
     title: "Fat years"
     text: >-
-      Oil is dear, and for once the till is not empty. The railways want a fast line from Minsk to Tashkent. Your finance minister
+      Oil is dear, and there is money in the till. The railways want a fast line from Minsk to Tashkent. Your finance minister
       wants to pay off the Western banks before the price falls.
     stake: "Something to show, or something saved"
     answers:
@@ -592,7 +592,7 @@ cards:
         icon: aid
         works:
           says: "It costs 600 million, and has the Union's name on every station."
-          narrative: "{leader} spent an oil windfall on a fast railway from Minsk to Tashkent"
+          narrative: "{leader} spent an oil windfall on a fast railway"
           do:
             - shift: {balance: union, by: -600}
             - shift: {variable: goodwill, by: 0.04}
@@ -620,7 +620,7 @@ cards:
       says: "The money stays in the till."
     again:
       - text: >-
-          Oil is dear again, and every ministry has found a use for the money. The railways have a new line to propose, the
+          Oil is dear, and again every ministry has found a use for the money. The railways have a new line to propose, the
           treasury a debt, and Russia a simple question: whose is it?
 
   steppe-banks:

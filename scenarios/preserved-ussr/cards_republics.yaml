@@ -290,7 +290,7 @@ cards:
         icon: aid
         costs: {treasury: 3}
         works:
-          says: "The wagons empty, and the Union gets some credit."
+          says: "Families move in, and the Union gets some credit."
           narrative: "{leader} built houses for Azerbaijan's refugees, to keep Baku in the Union"
           do: [{shift: {opinion: [AZE, USS], by: 0.09}}]
     leave:
@@ -298,8 +298,8 @@ cards:
       do: [{shift: {opinion: [AZE, USS], by: -0.02}}]
     again:
       - text: >-
-          A generation has been born in the railway wagons outside Baku. Azerbaijan's deputies have walked out of the Union's
-          parliament until somebody says whose Karabakh is.
+          Azerbaijan's refugees still cannot go home. Its deputies have walked out of the Union's parliament until somebody says
+          whose Karabakh is.
 
   tengiz-contract:
     bookmark: the-union-that-stayed

@@ -182,14 +182,14 @@ events:
           picture: office
           title: "The till is empty"
           text: >-
-            The Union owes more each month than it receives. The garrisons at the end of the payroll go unpaid first, and in time
-            they will obey whoever feeds them. You can also cut transfers and garrisons in the ledger.
+            The Union owes more each month than it receives. Any garrisons at the end of the payroll go unpaid first, and in time
+            they will obey whoever feeds them. You can also make cuts in the ledger.
           days: 14
           options:
             borrow:
               title: "Borrow in the West"
               narrative: "{leader} borrowed in the West to meet the Union's payroll"
-              text: "A year's breathing space. The interest stays in the budget."
+              text: "The loan buys time. The interest stays in the budget."
               if: "flag(western-loans)"
               weight: "(1.5 + affinity(UNI, USA)) * (1 + 0.45 * turn(UNI)) * (1 - 0.5 * hardness(UNI))"
               do:
@@ -208,17 +208,17 @@ events:
                 - shift: {legitimacy: UNI, by: -0.03}
             print:
               title: "Print the money"
-              narrative: "{leader} printed roubles to pay the Union's officers"
-              text: "The officers are paid, in roubles that buy less."
+              narrative: "{leader} printed roubles to meet the Union's payroll"
+              text: "Wages are paid, in roubles that buy less."
               if: "variable(currency-clause) == 1"
               weight: "1 + 0.5 * hardness(UNI)"
               do:
                 - shift: {balance: union, by: 900}
                 - shift: {variable: inflation, by: 0.25}
             wait:
-              title: "Let the officers wait"
-              narrative: "{leader}, faced with an empty treasury, let the officers wait for their pay"
-              text: "Nothing is cut, and back pay grows."
+              title: "Let the bills wait"
+              narrative: "{leader}, faced with an empty treasury, left the Union's bills unpaid"
+              text: "Nothing is cut, and some go unpaid."
               weight: "0.7 * (1 - 0.7 * hardness(UNI))"
 
   full-till:
@@ -249,9 +249,9 @@ events:
                 - shift: {opinion: [RUS, USS], by: 0.04}
                 - shift: {affinity: [RUS, UNI], by: 0.08}
             pensions:
-              title: "Pay one Union pension"
-              narrative: "{leader} used a budget surplus to introduce one pension from Brest to the Pamirs"
-              text: "The same sum from Brest to the Pamirs, for ever."
+              title: "Pay higher pensions"
+              narrative: "{leader} used a budget surplus to raise pensions in every republic"
+              text: "Every republic gains. The cost stays in the budget."
               weight: "1 + 0.5 * loyalty(UNI)"
               do:
                 - shift: {spending: union, by: 70}

@@ -50,7 +50,7 @@ events:
             repay:
               title: "Pay from the reserve"
               narrative: "{leader} repaid the Soviet debt from the Union's reserve"
-              text: "The Union owes nothing, and the republics notice."
+              text: "The banks are paid on time, and the republics notice."
               if: "balance(union) >= 1500"
               weight: 6
               do:
@@ -77,8 +77,8 @@ events:
                 - garrison: {id: rocket-forces, commander: RUS}
                 - shift: {opinion: [RUS, USS], by: 0.05}
             south:
-              title: "Pay with the south's transfers"
-              narrative: "{leader} paid the Soviet debt with the money that had been promised to Central Asia"
+              title: "Pay with Uzbekistan's transfers"
+              narrative: "{leader} paid the Soviet debt with the money that had been promised to Uzbekistan"
               text: "Russians are pleased. The south asks why it stays."
               if: "transfer(UZB, union) >= 40 and member(UZB, USS)"
               weight: "1.4 * (1 - 0.5 * loyalty(UNI))"
@@ -93,7 +93,7 @@ events:
             refuse:
               title: "Default"
               narrative: "{leader} defaulted on the Soviet debt, and the banks seized the Union's accounts"
-              text: "Accounts are seized. Russia may take over the rockets' pay."
+              text: "Accounts are seized. Any rockets you hold may be at risk."
               weight: "0.2 * (1 + 0.9 * hardness(UNI)) * (1 - 0.45 * turn(UNI))"
               do:
                 - set: {balance: union, to: 0}

@@ -209,7 +209,7 @@ templates:
                 force:
                   title: "Send the garrison in"
                   narrative: "{it} voted to leave the Union, and {leader} sent in the garrison"
-                  text: "It stays for now. Western loans stop. Republics recoil."
+                  text: "It stays for now. The West will not lend. Republics recoil."
                   if: "commands(UNI, troops)"
                   weight: "0.25 * variable(army-clause) * (1 + 0.9 * hardness(UNI))"
                   do:

@@ -129,8 +129,8 @@ events:
           state: UNI
           title: "Russia defies the treaty"
           text: >-
-            The Russian government sits three kilometres from your office and holds three fifths of your income. The generals ask
-            who will pay them next month.
+            The Russian government sits three kilometres from your office and holds back what it owes you. Your ministers ask how
+            the Union is to pay its way.
           days: 14
           recorded: bargain
           options:
@@ -276,7 +276,7 @@ events:
   # The oath
 
   oath:
-    title: "The defence minister asks to whom the spring conscripts will swear"
+    title: "The defence minister asks to whom the next conscripts will swear"
     hazard: 5
     when: >-
       present(UNI) and fired(taxes) and days_since(taxes) > 90 and variable(army-clause) == 1 and not flag(marshals) and
@@ -299,15 +299,15 @@ events:
               weight: "(0.6 + 0.5 * variable(tax-clause)) * (1 + 0.9 * hardness(UNI)) * (1 + 0.5 * loyalty(UNI))"
               do: [{propose_clause: {clause: army-clause, level: union, by: UNI}}]
             divide:
-              title: "Keep only the rockets and Moscow"
-              narrative: "{leader} handed the ground forces to the republics, keeping only the rockets and the Moscow district"
+              title: "Keep the rockets and Moscow"
+              narrative: "{leader} handed the ground forces to the republics, keeping the rockets and the Moscow district"
               text: "The republics take the ground forces and most of their cost."
               weight: "1 - 0.7 * hardness(UNI)"
               do: [{shift: {variable: goodwill, by: 0.02}}]
             national:
               title: "Let each republic have its army"
-              narrative: "{leader} let each republic have its own army, which left the Union without soldiers"
-              text: "The Union is left with no soldiers and no wages to pay."
+              narrative: "{leader} let each republic have its own army, which left the Union almost without soldiers"
+              text: "You lose nearly all your soldiers, and their wage bill."
               weight: "(0.5 + 0.3 * most_back_pay(UNI)) * (1 - 0.9 * hardness(UNI)) * (1 - 0.7 * loyalty(UNI))"
               do:
                 - set: {variable: army-clause, to: 0}
@@ -412,7 +412,7 @@ events:
             election:
               title: "Propose a direct election"
               narrative: "{leader} proposed that the next Union president be elected directly"
-              text: "If it passes, the winner can put a Union tax to the voters."
+              text: "If it passes, a Union without a tax can ask voters for one."
               weight: >-
                 (0.6 + 0.3 * variable(tax-clause) * variable(army-clause) + variable(goodwill) + 0.2 * variable(tax-clause))
                 * (1 - 0.9 * hardness(UNI))
@@ -420,7 +420,7 @@ events:
             rotation:
               title: "Propose a rotating presidency"
               narrative: "{leader} proposed that the Union presidency rotate among the republics"
-              text: "If it passes, small republics gain and emergency rule ends."
+              text: "If it passes, small republics gain. It bars emergency rule."
               weight: "1 - 0.9 * hardness(UNI)"
               do: [{propose_clause: {clause: presidency-clause, level: rotating, by: UNI}}]
             merge:
@@ -637,8 +637,8 @@ events:
                 - shift: {variable: goodwill, by: -0.02}
             disband:
               title: "Trade the army for the market"
-              narrative: "{leader} gave up the Union's army to save its common market, and Russia took the rockets"
-              text: "Russia gets the rockets, and likes the Union better."
+              narrative: "{leader} gave up the Union's army to save its common market, leaving the rockets to Russia"
+              text: "You keep no rockets, and Russia likes the Union better."
               if: "variable(army-clause) > 0"
               weight: >-
                 (2.2 - 3 * (opinion(RUS, USS) + variable(goodwill))) * (1 - 0.9 * hardness(UNI)) * (1 - 0.7 * loyalty(UNI))
@@ -733,7 +733,7 @@ events:
               title: "Sign"
               narrative: >-
                 {leader} signed a decree brought by unpaid generals, who took over the government and levied a Union tax
-              text: "Officers govern and levy a Union tax. Western credit stops."
+              text: "Officers govern and levy a Union tax. The West will not lend."
               weight: "(0.5 + grievance(UNI, RUS)) * (1 + 0.9 * hardness(UNI))"
               do:
                 - set: {flag: marshals, to: true}

@@ -68,3 +68,10 @@ def test_allies_are_blamed_only_for_the_latest_appeal(monkeypatch, story, is_dea
     ]
     monkeypatch.setattr(cabinet.script.history, "read_past", lambda state: past_of(cabinet.game, me, events))
     assert (cabinet.find_subject("nobody-came") is not None) == is_dealt
+
+
+@pytest.mark.parametrize(("unpaid", "is_dealt"), [("black-sea-fleet", True), ("yerevan-army", False)])
+def test_the_carrier_is_for_sale_only_while_the_fleet_itself_is_unpaid(unpaid, is_dealt):
+    cabinet = Game.start("preserved-ussr", 3, {"UNI": "person"}, bookmark="the-union-that-stayed").cabinet
+    assert in_hand(cabinet, does({"set": {"back_pay": unpaid, "to": 2}})).take("test", "it") is None
+    assert cabinet.script.holds("carrier-for-sale", "") == is_dealt
