@@ -8,7 +8,7 @@ import numpy as np
 from sim.game.diplomacy.motion_commitments import describe_cut
 from sim.narration.deals import DEAL_SENTENCES, WARNING, payment_words, term_words
 from sim.narration.motions import describe_motion
-from sim.narration.names import describe_clause
+from sim.narration.names import describe_clause, sentence_case, state_in_sentence
 from sim.rules.engine import quotes
 from sim.rules.orders.prices import open_motion_index
 from sim.rules.vocab import deals, kinds
@@ -120,8 +120,9 @@ def deal_at(space: StateBuffer, setting: Setting, names: Names, place: int) -> D
     giver, taker = int(row.giver), int(row.taker)
     sort = "deal" if row.stage in (deals.AGREED, deals.CLOSED) else "offer" if row.proposer == giver else "demand"
     payment, request = sides_of(space, setting, names, place)
-    parties = {"giver": names.text("states", giver), "taker": names.text("states", taker)}
+    parties = {"giver": state_in_sentence(names, giver, names.language), "taker": state_in_sentence(names, taker, names.language)}
     text = translate(DEAL_SENTENCES[sort if request else "promise"], names.language, payment=payment, request=request, **parties)
+    text = sentence_case(text)
     owed = [int(side.due) for side in (give, get) if side.status == deals.OWED and side.term not in (deals.YES, deals.NO)]
     motion = open_motion_index(space, int(get.subject)) if get.term in (deals.YES, deals.NO) else -1
     due = max(owed, default=int(space.world.proposals["deadline"][motion]) if motion >= 0 else int(get.due))

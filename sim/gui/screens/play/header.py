@@ -228,7 +228,8 @@ def draw_player(
     for act, course in [(act, course) for last, act, course in header.earlier if day <= last and header.course][:1]:
         header = header._replace(act=act, course=course, gauges=())
     header = header if earlier is None else header._replace(gauges=earlier)
-    draw_header(ui, header.name, " · ".join(filter(None, (format_day(day), header.act))), TITLE - 50.0, header.flag)
+    act = header.act if header.course else ""  # a war's line of days takes the room of both
+    draw_header(ui, header.name, " · ".join(filter(None, (format_day(day), act))), TITLE - 50.0, header.flag)
     room = ui.screen.w - 2 * EDGE - TITLE - CORNER - (COURSE - 50.0) * bool(header.course)
     c, wide = ui.colours, min(widest * len(header.gauges), room)
     row = Box(ui.screen.w - EDGE - CORNER - wide, 8.0, wide, 40.0)

@@ -17,7 +17,8 @@ def _with_moves(seen: Summit, question: Question) -> tuple[Plate, ...]:
         for chip, index in zip(plate.chips[1:], indices, strict=False):
             if question.move(id := move_id(reform := seen.reform(index))):
                 after = seen.preview(reform)
-                merit = max(0, round(after.kept) - round(seen.prospect().kept)), round(after.help, 1), after.kept
+                gain = round(reform.price.passes * max(0, round(after.kept) - round(seen.prospect().kept)))
+                merit = gain, reform.price.passes > 0.5, round(after.help, 1), after.kept
                 chips.append(chip._replace(move=id, kept=after.kept, merit=merit))
             elif chip.holds:
                 chips.append(chip._replace(hint=translate("A later step rests on it.")))

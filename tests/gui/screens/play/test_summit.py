@@ -1,5 +1,7 @@
 """A campaign of reforms in the window: its summits by keyboard, its acts, and its ending."""
 
+import re
+
 import pytest
 from gui.scene import assert_readable, blank_maps, prompts, seated, to_the_question  # noqa: F401
 
@@ -39,11 +41,15 @@ def campaign(seed, seat="KGZ", **settings):
 ])  # fmt: skip
 def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(seat, seed, language):
     (stage, screen), beats = campaign(seed, seat, language=language), []
+    acts = {}
 
     def check(stage):
         assert_readable(stage)
         assert all(note.text != "until the game ends" for note in stage.ui.notes)
         beats.append(screen.round.beats[screen.beat])
+        for note in stage.ui.notes:
+            if found := re.search(r"(\d{4}) · Act (\d)", note.text):
+                acts.setdefault(found[1], set()).add(found[2])
         if beats[-1].stage.call_order:
             assert any(note.id == "play.gauge.kept" for note in stage.ui.notes)
 
@@ -58,6 +64,7 @@ def test_every_screen_is_readable_and_each_act_is_announced_fought_and_scored(se
     stage.step()
     assert_readable(stage)
     ending, seen = stage.app.top, Summit(screen.game, seat)
+    assert language == "ru" or all(acts[str(one.day.year)] == {str(act)} for act, one in enumerate(seen.results(), 1))
     assert isinstance(ending, CharterEnding) and ending.verdict.own.kept == seen.results()[-1].kept
     for result in seen.results():
         own = [beat for beat in beats if beat.crisis == result.serial]
