@@ -37,10 +37,11 @@ YEARS_PER_RUN = 2
 
 @dataclass
 class SeatSample:
-    """The games of one seat: the number by kind of player, the days played, and the results of each goal that is tested."""
+    """One seat's cards and goals that are tested, with each goal's results, the games by kind of player, and their days."""
 
     bookmark: str
     state: str
+    cards: list[str]
     results: dict[str, list[bool]]
     games: Counter[str] = field(default_factory=Counter)
     days: int = 0
@@ -63,26 +64,32 @@ class ObservedSchedule(Schedule):
 def play_seats(view: LintContext, start: Start, trial: DynamicCheckOptions) -> list[str]:
     """Play the seats for which a scenario itself writes cards or goals, and add the findings to `view`.
 
+    There are no more games than runs, except for one whole round. A seat that no round is left for gets no finding.
     Runs deal no cards, so their findings on an event that never fired are removed from `view` if a game fires it.
 
     Returns:
-        A note on the sample, or none if there was nothing to play.
+        Notes on the sample, or none if there was nothing to play.
     """
     test = Playtest(view, start)
     seats = [seat for seat in test.seats if test.is_undecided(seat)]
-    days = trial.runs * YEARS_PER_RUN * DAYS_IN_YEAR
+    days, games = trial.runs * YEARS_PER_RUN * DAYS_IN_YEAR, max(trial.runs, len(ROUND))
     for index, seat in enumerate(seats):
-        for number in range(max(trial.runs, len(ROUND))):
-            is_spent = number >= len(ROUND) and seat.days >= days / (len(seats) - index)
-            if is_spent or not test.is_undecided(seat):
+        later = len(seats) - index - 1
+        for number in range(games if games >= len(ROUND) else 0):
+            is_spent = seat.days >= days / (later + 1) or games - number <= later * len(ROUND)
+            if (number >= len(ROUND) and is_spent) or not test.is_undecided(seat):
                 break
             if not test.play(seat, ROUND[number % len(ROUND)], trial.seed + number):
                 return []
-        days -= seat.days
+        days, games = days - seat.days, games - seat.games.total()
         trial.seat_progress(index + 1, len(seats))
-    test.report()
+    left = [seat for seat in seats if not seat.games and test.is_undecided(seat)]
+    test.report(left)
     played = [seat for seat in seats if seat.games]
-    return [f"played {describe_sample(played)}; votes and battles were left to ministers and commanders"] if played else []
+    notes = [f"played {describe_sample(played)}; votes and battles were left to ministers and commanders"] if played else []
+    if left:
+        notes.append(f"{len(left)} of {len(seats)} seats were not played: `--runs {len(seats) * len(ROUND)}` plays them all")
+    return notes
 
 
 def describe_sample(seats: list[SeatSample]) -> str:
@@ -101,7 +108,6 @@ class Playtest:
         self.view, self.start = view, start
         cards = view.scenario.cards
         self.unseen = {name: CardWatch(name, card) for name, card in cards.items() if self._is_own(("cards", name))}
-        self.own_cards = [cards[name] for name in self.unseen]
         self.unfired = {str(one.about[1]) for one in view.findings if one.fault.key in ("never-fires", "never-decided")}
         self.seats: list[SeatSample] = []
         for key, bookmark in view.scenario.bookmarks.items():
@@ -109,18 +115,18 @@ class Playtest:
             for state in dict.fromkeys((*bookmark.seats, *asked)):
                 goals = bookmark.seats[state].aims if state in bookmark.seats else {}
                 own = (name for name in goals if self._is_own(("bookmarks", key, "seats", state, "goals", name)))
-                self.seats.append(SeatSample(key, state, {name: [] for name in own}))
+                dealt = [name for name in self.unseen if cards[name].is_for(key, state)]
+                self.seats.append(SeatSample(key, state, dealt, {name: [] for name in own}))
 
     def _is_own(self, path: KeyPath) -> bool:
         return self.view.own is None or self.view.own.value(path) is not None
 
     def _list_unseen(self, seat: SeatSample) -> list[CardWatch]:
-        return [watch for watch in self.unseen.values() if watch.card.is_for(seat.bookmark, seat.state)]
+        return [self.unseen[name] for name in seat.cards if name in self.unseen]
 
     def _awaits_event(self, seat: SeatSample) -> bool:
         """Return whether a seat has cards that might yet cause one of the scenario's own events."""
-        has_cards = any(card.is_for(seat.bookmark, seat.state) for card in self.own_cards)
-        return has_cards and any(self._is_own(("events", name)) for name in self.unfired)
+        return bool(seat.cards) and any(self._is_own(("events", name)) for name in self.unfired)
 
     def is_undecided(self, seat: SeatSample) -> bool:
         """Return whether another game could remove a finding about a seat."""
@@ -176,17 +182,19 @@ class Playtest:
         settled = {goal.name for goal in game.goals(seat.state) if not goal.is_open}
         return not seat.results.keys() <= settled or self._awaits_event(seat)
 
-    def report(self) -> None:
-        """Add the findings. Those that follow from another card are folded into its finding."""
+    def report(self, left: list[SeatSample]) -> None:
+        """Add the findings, except on the seats that are `left`. Those that follow from another card are folded into its own."""
         for name, watch in self.unseen.items():
+            if any(name in seat.cards for seat in left):
+                continue
             card, path, (reason, remedy) = watch.card, ("cards", name), watch.explain()
-            sample = describe_sample([seat for seat in self.seats if card.is_for(seat.bookmark, seat.state)])
+            sample = describe_sample([seat for seat in self.seats if name in seat.cards])
             because = ("cards", card.follows.card) if card.follows and card.follows.card in self.unseen else path
             message = f"came in none of {sample}: {reason}"
             self.view.tell(
                 "card-never-seen", path, message, remedy, confidence=POSSIBLE, about=path, because=because, at_key=True
             )
-        for seat in self.seats:
+        for seat in (seat for seat in self.seats if seat not in left):
             for name, results in seat.results.items():
                 where, sample = ("bookmarks", seat.bookmark, "seats", seat.state, "goals", name), describe_sample([seat])
                 if all(results):

@@ -51,3 +51,15 @@ def test_an_event_that_only_a_card_causes_is_not_reported(tmp_path):
     path.write_text(json.dumps(world, indent=1))
     found = report(path, (), trial_of(4, 1, quiet=True)).findings
     assert {one.fault.path[1] for one in found if one.fault.key == "never-fires"} & {*world["events"]} == {"blocked"}
+
+
+def test_the_runs_limit_the_games_and_a_seat_that_was_not_played_has_no_finding(tmp_path):
+    path = Path(write_world(tmp_path, {}, goals=("present(ALF)",)))
+    world = json.loads(path.read_text())
+    seats = world["bookmarks"]["start"]["seats"]
+    seats["GAM"] = seats["BET"]
+    path.write_text(json.dumps(world, indent=1))
+    for runs, states, note in ((7, ["BET"], "1 of 2 seats were not played: `--runs 8`"), (8, ["BET", "GAM"], "played 8 games")):
+        found = report(path, (), trial_of(runs, 1, quiet=True))
+        assert [one.fault.path[3] for one in found.findings if one.fault.key in CODES] == states
+        assert note in found.notes[-1]

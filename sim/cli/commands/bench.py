@@ -38,7 +38,10 @@ def command(
         list[str] | None,
         typer.Option(metavar="WHAT", help="Also compare with planner, search (slow) or a result folder. Repeatable."),
     ] = None,
-    jobs: Annotated[int, typer.Option(min=0, max=256, help="Number of processes; 0 for one per core.")] = 1,
+    jobs: Annotated[
+        int | None,
+        typer.Option(min=0, max=256, help="Number of processes; 0 for one per core. By default 0, but 1 for your own agent."),
+    ] = None,
     out: Annotated[Path | None, typer.Option(help="Result folder; by default one in benchmarks/, named after the agent.")] = None,
     time_limit: Annotated[float, typer.Option(min=0, metavar="SECONDS", help="Time for one move; 0 for no limit.")] = 60,
     fresh: Annotated[bool, typer.Option("--fresh", help="Move the results to earlier-results and start again.")] = False,
@@ -52,12 +55,14 @@ def command(
 
     Every game is saved as it ends. Run the same command again to resume.
     """
-    from sim.seats.benchmark.agents import USUAL_BASELINES
+    from sim.seats.benchmark.agents import BASELINES, USUAL_BASELINES
     from sim.seats.benchmark.errors import BenchmarkError
     from sim.seats.benchmark.runner import run_benchmark
 
     name = re.sub(r"\.py:|\W+", "-", Path(agent).name)
     out = out or Path("benchmarks") / f"{name}-{suite}{'-masked' * masked}"
+    if jobs is None:  # another's agent may hold a large model, or pay for each request
+        jobs = 0 if agent in BASELINES else 1
     compile_first(quiet)
     try:
         with _raising_on_ctrl_c():

@@ -6,7 +6,10 @@ is, and only a change beyond it alters history.
 """
 
 import json
+import os
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
+from functools import partial
 
 import numpy as np
 
@@ -55,7 +58,8 @@ def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None
     if not span.first <= until <= span.last:
         raise ValueError(f"the record cannot end on {until}: choose a day from {span.first} to {span.last}")
     record = _without_reference(start, until)
-    replays = [replay_record(record, seed, until) for seed in range(1, runs + 1)]
+    with ThreadPoolExecutor(os.process_cpu_count()) as threads:
+        replays = [*threads.map(partial(replay_record, record, until=until), range(1, runs + 1))]
     others = {
         "turn_if_slower": replay_record(record, 1, until, SLOWER),
         "turn_if_faster": replay_record(record, 1, until, FASTER),

@@ -18,7 +18,7 @@ class Chip(NamedTuple):
     Attributes:
         move: The id of the move that adopts or repeals it, or "".
         kept: The forecast if that passes.
-        merit: What ranks it: its expected gain, whether it can pass and, since some steps help only together, its chance of troops.
+        merit: Its expected gain, whether it can pass and, since some steps help only together, its chance of troops.
         hint: Why it cannot be tabled, if it is a step.
     """
 
