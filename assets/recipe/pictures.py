@@ -31,7 +31,7 @@ FOLDER = Path(__file__).parents[1] / "pictures"
 SIZE = (1280, 720)
 
 BATCH, FRONT, PAGE_WIDTH = "batch", "front", 1100
-"""The names of the pictures of the README's two batches, and the width of their pages."""
+"""The names of the pictures of two batches, and the width of their pages."""
 MARGIN = 12
 
 WAR = "operations"
@@ -65,7 +65,7 @@ GAMES = {"verdict": played, "summit": partial(campaign, date(2011, 1, 1)), "char
 
 
 def draw_batch(name: str, file: Path) -> None:
-    """Run one of the README's batches and draw its page: the what-if's map, or the timeline's top with its first table."""
+    """Run a batch and draw its page: the README's what-if's map, or the timeline's top with its first table."""
     with tempfile.TemporaryDirectory() as folder:
         out, scenario = Path(folder) / "results", write_what_if(Path(folder)) if name == FRONT else "real-timeline"
         batch = ["batch", str(scenario), "--runs", "1000", "--seed", "1", "--out", str(out)]

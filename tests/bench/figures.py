@@ -64,6 +64,8 @@ def scenario_pages(suffix: str, scenarios: Sequence[str]) -> dict[str, str]:
 GROUPS = {
     "counts": Group("scenario_results:count_content", {"content": "scenarios/README.md"}),
     "first-output": Group("first_output:measure_first_output", {"first-output": EXPERIMENTS}),
+    "worlds": Group("first_output:measure_worlds", {"worlds-output": "README.md"}),
+    "treaties": Group("first_output:measure_treaties", {"treaties-output": "README.md"}),
     "what-if": Group("first_output:measure_what_if", dict.fromkeys(("what-if-output", "two-histories"), "README.md")),
     "hindcasts": Group(
         "hindcasts:measure_hindcasts",
@@ -82,7 +84,7 @@ GROUPS = {
     "pairs": Group("pairs:measure_pairs", {"pairs": VALIDATION}),
     "causes": Group("causes:measure_causes", dict.fromkeys(("placebos", "turning-points"), VALIDATION)),
     "rulings": Group("rulings:measure_rulings", {"september-2022": STUDY, "forced-rulings": VALIDATION}),
-    "headline": Group("rulings:measure_headline", {"headline-claim": "README.md", "without-hindsight": STUDY}),
+    "headline": Group("rulings:measure_headline", dict.fromkeys(("headline-claim", "without-hindsight"), STUDY)),
     "constants": Group("constants:measure_constants", {"constants": VALIDATION}),
     "guarantees": Group("guarantees:measure_guarantees", {"guarantees": VALIDATION}),
     "majority-study": Group(

@@ -137,9 +137,9 @@ def test_every_package_that_is_imported_is_declared():
 @pytest.mark.release
 def test_the_first_block_does_the_main_job(newcomer):
     copy, printed = newcomer
-    assert "1,000 runs" in printed[blocks("sh")[0]]
-    for name in ("runs.parquet", "decisions.parquet", "card.json", "timing.json", "summary.md"):
-        assert (copy / "timeline" / name).is_file()
+    assert blocks("text")[0] in printed[blocks("sh")[0]]
+    for name in ("report.html", "grid.csv"):
+        assert (copy / "worlds" / name).is_file()
 
 
 @pytest.mark.release
@@ -152,6 +152,15 @@ def test_the_what_ifs_run_after_the_quick_start(newcomer, name, promised):
     assert promised in carry_out(["bash", "-ec", command], copy)
 
 
+@pytest.mark.release
+def test_the_sweep_of_treaties_prints_what_the_page_shows(newcomer):
+    copy, _ = newcomer
+    (copy / "invasion.yaml").write_text(blocks("yaml")[0], encoding="utf-8")
+    [command] = re.findall(r"`([^`]* sweep invasion.yaml[^`]*)`", (copy / "README.md").read_text(encoding="utf-8"))
+    [shown] = (block for block in blocks("text") if "designs" in block)
+    assert shown in carry_out(["bash", "-ec", command], copy)
+
+
 def test_continuous_integration_runs_exactly_the_test_command():
     assert blocks("sh")[1].strip() in (ROOT / ".ci" / "run").read_text(encoding="utf-8")
 
@@ -160,7 +169,7 @@ def test_continuous_integration_runs_exactly_the_test_command():
 def test_shell_blocks_print_what_they_promise(newcomer):
     _, printed = newcomer
     text = "\n".join(printed.values())
-    for promised in ("Article 4 is invoked in", "1992-05-15", "Charter 12", "50 pairs of runs", "approves troops for Kyrgyzstan"):
+    for promised in ("3 scenarios under 2 voting rules", "1992-05-15", "Charter 12", "approves troops for Kyrgyzstan"):
         assert promised in text, promised
 
 

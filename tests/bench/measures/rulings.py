@@ -73,13 +73,12 @@ def measure_september(runs: int) -> Figure:
 
 
 def measure_headline(scale: float) -> dict[str, Figure]:
-    """Return the README's finding on Armenia in 2022, and the same comparison without the inputs chosen in hindsight."""
+    """Return the study's finding on Armenia in 2022, and the same comparison without the inputs chosen in hindsight."""
     runs, without = scaled(1000, scale), {name: {"requires": "false"} for name in HINDSIGHT}
     at_war, veto, no_veto = (september(variant(events), runs) for events in (MAJORITY, NO_INVASION, NO_INVASION | MAJORITY))
     plain = {rule: september(variant(without | change), runs) for rule, change in (("Consensus", {}), ("Majority", MAJORITY))}
     text = (
-        "**In the model, abolishing the veto would not have brought the alliance to Armenia's defence in 2022, while Russia was "
-        "at war in Ukraine.** When Azerbaijan attacks, a council that votes by majority sends troops in "
+        "When Azerbaijan attacks, a council that votes by majority sends troops in "
         f"{100 * at_war[2]:.1f} % of cases. Without the war in Ukraine it does so in {percent(no_veto[2])}, against "
         f"{percent(veto[2])} with the veto. But a willing Russia also comes alone: counting its own troops, Armenia gets help in "
         f"{percent(no_veto[3])} against {percent(veto[3])}. All this assumes, with hindsight, that Russia and Belarus had turned "
