@@ -15,9 +15,6 @@ LAYOUTS = {
     "d MMM y": Message("{d} {MMM} {y}", context="date"),
     "d MMMM": Message("{d} {MMMM}", context="date"),
     "d MMMM y": Message("{d} {MMMM} {y}", context="date"),
-    "EEE d MMMM y": Message("{EEE} {d} {MMMM} {y}", context="date"),
-    "LLLL": Message("{LLLL}", context="date"),
-    "LLL y": Message("{LLL} {y}", context="date"),
     "LLLL y": Message("{LLLL} {y}", context="date"),
     "MMMM y": Message("{MMMM} {y}", context="date"),
 }

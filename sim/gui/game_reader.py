@@ -14,9 +14,8 @@ from sim.game.view.seat import SeatView
 from sim.game.view.slow_query import SlowQuery
 from sim.gui.background import BackgroundQueries
 from sim.gui.date_format import format_day
-from sim.gui.i18n import translate, translate_term
+from sim.gui.i18n import translate
 from sim.gui.place_names import localised_name, translated
-from sim.rules.orders.order import Order
 from sim.rules.orders.prices import free_influence, free_money
 from sim.scenario.models.capitals import capital_on
 from sim.scenario.start_dates import day_of_beginning
@@ -156,11 +155,6 @@ class GameQueries:
     def capital(self, state: str) -> str:
         """Return the name of a state's capital, used to refer to its government."""
         return localised_name(capital_on(self.game.scenario, state, self.game.today).name)
-
-    def refusal(self, order: Order) -> str:
-        """Return why an order would be refused, or an empty string if it would be accepted."""
-        found = self.read(("try", order), lambda: self.game.try_order(order))
-        return translate_term(found.text) if found is not None else ""
 
     def outbreak_of(self, serial: int) -> int | None:
         """Return the day on which a crisis began, or None if it is neither open nor in this game's log."""

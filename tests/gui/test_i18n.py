@@ -14,7 +14,7 @@ from sim.game.session import Game
 from sim.gui import catalogue_update, i18n, screenshot
 from sim.gui.handbook_texts import read_glossary, read_paragraphs
 from sim.gui.kit.boxes import Box
-from sim.gui.kit.widgets import button, drop_down
+from sim.gui.kit.widgets import button
 from sim.gui.number_format import format_number
 from sim.gui.place_names import translated
 from sim.gui.screens.flow.game_screen import GameScreen
@@ -191,17 +191,10 @@ def test_troops_in_transit_are_labelled_in_the_current_language():
     assert len(russian) == len(english) and [label for label in russian if LATIN.search(label)] == []
 
 
-@pytest.mark.parametrize(
-    "draw",
-    [
-        lambda ui: button(ui, "widget", Box(100, 100, 200, 30), "Да", reason="нет"),
-        lambda ui: drop_down(ui, "widget", Box(100, 100, 200, 30), ["Да"], 0, reason="нет"),
-    ],
-)
-def test_the_tooltip_of_a_disabled_widget_is_translated(draw, monkeypatch):
+def test_the_tooltip_of_a_disabled_widget_is_translated(monkeypatch):
     stage = Stage(lambda app: GameScreen(app, Game.start("tutorial", 1, {"VAL": "person"})), language="ru")
     try:
-        monkeypatch.setattr(stage.app.top, "draw", draw)
+        monkeypatch.setattr(stage.app.top, "draw", lambda ui: button(ui, "widget", Box(100, 100, 200, 30), "Да", reason="нет"))
         stage.step(count=2)
         stage.hover("widget", "нет", "закрепить")
         assert [text for text in stage.ui.texts() if {*LATIN.findall(text)} - SAME] == []

@@ -12,6 +12,7 @@ from gui.stage import Stage
 from sim.game.briefs.decisions import decision_brief
 from sim.game.forecasting.service import Foresight
 from sim.game.session import Game
+from sim.gui.i18n import translate_term
 from sim.gui.map.modes import MODES
 from sim.gui.scaling import usual_scale
 from sim.gui.screens.common.decision_text import order_words
@@ -153,7 +154,7 @@ def test_what_a_government_can_do_is_told_in_words_with_one_measure_of_ties():
     stage = stage_on("2022-01-06", size=(1600, 1000), reduced_motion=True)
     view = stage.app.top.view
     said = [text for one in view.seen.council.actions() for text in (one.label, one.price.text)]
-    said += [view.refusal(one.order) for one in view.seen.council.actions() if one.refusal]
+    said += [translate_term(view.game.try_order(one.order).text) for one in view.seen.council.actions() if one.refusal]
     said += [lever.price for lever in view.game.levers(view.motions()[0], view.seat)]
     assert "freeze participation in CSTO" in said and [text for text in said if text.startswith("ties \u22122")]
     assert not [text for text in said if "_" in text or "affinity" in text]

@@ -124,9 +124,9 @@ def test_quick_save_and_quick_load_keys(tmp_path, monkeypatch, save, load, modif
 
 
 def test_a_key_assigned_by_the_player_wins_over_a_second_key():
-    assert KeyMap().actions("ctrl+s") == ["quick_save"]
+    assert KeyMap().second_key("quick_save") == "ctrl+s"
     keymap = KeyMap({"search": "ctrl+s"})
-    assert keymap.actions("ctrl+s") == ["search"]
+    assert keymap.key("search") == "ctrl+s"
     assert keymap.second_key("quick_save") == "" and not keymap.conflicts()
 
 

@@ -46,11 +46,6 @@ class Box(NamedTuple):
         wide = (self.w - gap * (count - 1)) / max(1, count)
         return [Box(self.x + place * (wide + gap), self.y, wide, self.h) for place in range(count)]
 
-    def rows(self, height: float, gap: float = 0.0) -> list["Box"]:
-        """Split the box into as many rows of the given height as fit."""
-        count = int((self.h + gap) // (height + gap)) if height + gap > 0 else 0
-        return [Box(self.x, self.y + place * (height + gap), self.w, height) for place in range(max(0, count))]
-
     def within(self, outer: "Box") -> "Box":
         """Return the box moved inside `outer` as far as possible, without resizing it."""
         x = max(outer.x, min(self.x, outer.right - self.w))

@@ -1,4 +1,4 @@
-"""Line, fan, bar, tornado, density and sparkline charts. Callers that need other axes draw their own."""
+"""Line, fan and sparkline charts. Callers that need other axes draw their own."""
 
 import math
 from collections.abc import Sequence
@@ -68,16 +68,9 @@ def line_points(box: Box, across: Span, up: Span, xs: Sequence[float], ys: Seque
     return list(zip(x.tolist(), y.tolist(), strict=True))
 
 
-def line_chart(
-    ui: Ui, box: Box, across: Span, up: Span, xs: Sequence[float], ys: Sequence[float], colour: Tint, area: bool = False
-) -> None:
-    """Draw a line chart; with `area`, fill the area below the line."""
-    points = line_points(box, across, up, xs, ys)
-    if len(points) < 2:
-        return
-    if area:
-        ui.polygon([*points, (points[-1][0], box.bottom), (points[0][0], box.bottom)], with_alpha(colour, 46))
-    ui.lines(points, colour, 1.5)
+def line_chart(ui: Ui, box: Box, across: Span, up: Span, xs: Sequence[float], ys: Sequence[float], colour: Tint) -> None:
+    """Draw a line chart."""
+    ui.lines(line_points(box, across, up, xs, ys), colour, 1.5)
 
 
 def fan(ui: Ui, box: Box, across: Span, up: Span, xs: Sequence[float], bands: Sequence[tuple[Sequence[float], Sequence[float]]],

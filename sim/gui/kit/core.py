@@ -32,7 +32,6 @@ class Hit(NamedTuple):
     hovered: bool = False
     focused: bool = False
     pressed: bool = False
-    right: bool = False
     double: bool = False
 
 
@@ -58,7 +57,6 @@ class Ui(Input):
         self.level = 0
         self.coming: str | None = None
         """The id of a newly focused widget that is being scrolled into view and will be drawn in the next frame."""
-        self.drag = (0.0, 0.0)
         self.memory = Memory()
         self.laters: list[Callable[[], None]] = []
         self.recording: Block | None = None
@@ -242,7 +240,7 @@ class Ui(Input):
         how = self.clicks.get(id, "")
         focused = self.focus == id
         hovered = self.hot == id and self.held in (None, id)
-        return Hit(how in ("click", "double"), hovered, focused, self.held == id, how == "right", how == "double")
+        return Hit(how in ("click", "double"), hovered, focused, self.held == id, how == "double")
 
     def block(self, id: str, box: Box) -> Hit:
         """Register an opaque background that blocks clicks. It is recorded so that checks can tell which text is hidden."""

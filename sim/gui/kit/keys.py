@@ -172,10 +172,6 @@ class KeyMap:
         """Return a key's display label for the player's layout."""
         return key_label(key, self.own)
 
-    def actions(self, key: str) -> list[str]:
-        """The actions of a key."""
-        return [name for name, held in self.keys.items() if held == key or (key and self.second_key(name) == key)]
-
     def conflicts(self) -> dict[str, list[str]]:
         """Return the keys bound to several actions, with those actions."""
         held: dict[str, list[str]] = {}

@@ -71,10 +71,6 @@ class Theme:
         """Look up the palette, using the standard one if the name is unknown."""
         self.colours = PALETTES.get(self.palette_name, PALETTES["standard"])
 
-    def px(self, length: float) -> int:
-        """A logical length in device pixels."""
-        return round(length * self.scale)
-
     def text_px(self, size: float) -> int:
         """A logical text size in device pixels, never below the smallest readable one."""
         return max(7, round(max(size, SMALLEST_TEXT) * self.text_factor * self.scale))

@@ -1,6 +1,6 @@
 """Standard widgets, each a function of the `Ui`, an id and a box.
 
-Disabled widgets explain why. All can be reached with Tab and the arrow keys and activated with Enter, and all appear with their
+Disabled buttons explain why. All can be reached with Tab and the arrow keys and activated with Enter, and all appear with their
 state in the frame's text dump.
 """
 
@@ -11,7 +11,7 @@ from sim.gui.kit.core import Hit, Ui
 from sim.gui.kit.theme import Tint, mix_colours, with_alpha
 from sim.gui.kit.tooltips import Tell, Tip, TooltipStack
 
-DISABLED_WORDS = {"action": "unavailable", "value": "cannot be changed"}
+DISABLED_WORDS = {"action": "unavailable"}
 
 TIPS = "tooltips"
 
@@ -29,25 +29,9 @@ def explain(ui: Ui, id: str, box: Box, tell: Tell) -> None:
     tips_of(ui).offer(ui, id, box, tell)
 
 
-def term(
-    ui: Ui, id: str, x: float, y: float, text: str, tell: Tell, size: float = 13, colour: Tint | None = None,
-    weight: str = "regular", most: float | None = None,
-) -> float:  # fmt: skip
-    """Draw a term with a dotted underline and a tooltip. Return its width."""
-    wide = ui.text(x, y, text, size, colour or ui.colours.second, weight, most=most)
-    wide = min(wide, most) if most else wide
-    high = ui.line_height(size)
-    ui.dotted(x, y + high + ui.growth(size) - 1, wide)
-    box = Box(x, y, wide, high)
-    ui.hit(id, box, focusable=False)
-    explain(ui, id, box, tell)
-    return wide
-
-
 def button(
     ui: Ui, id: str, box: Box, text: str = "", icon: str = "", *, primary: bool = False, reason: str = "", action: str = "",
     default: bool = False, on: bool = False, tell: Tell | None = None, size: float = 15, quiet: bool = False,
-    align: str = "middle",
 ) -> bool:  # fmt: skip
     """Draw a button and return whether it was activated by a click, Enter or the key bound to `action`.
 
@@ -65,7 +49,7 @@ def button(
     hint = "Enter" if default else ui.hint(action)
     room = box.w - ui.text_width(text, size, "bold") - (size + 7 if icon else 0)
     hint = hint if box.h >= 36 and text and room > 2 * ui.text_width(hint, 14, "medium") + 20 else ""
-    face(ui, box, text, icon, ink, size, align)
+    face(ui, box, text, icon, ink, size)
     if hint:
         ui.text(
             box.right - 6, box.bottom - 19, hint, 14, with_alpha(mix_colours(ink, fill or c.panel, 0.35), 255), "medium", "right"
@@ -97,7 +81,7 @@ def button_colours(ui: Ui, hit: Hit, live: bool, primary: bool, on: bool, quiet:
     return mix_colours(ground, c.panel, 0.3) if hit.pressed else ground, c.edge, c.text
 
 
-def face(ui: Ui, box: Box, text: str, icon: str, ink: Tint, size: float, align: str) -> None:
+def face(ui: Ui, box: Box, text: str, icon: str, ink: Tint, size: float) -> None:
     """Draw a button's icon and label."""
     side = min(size + 1, box.h - 6) if text else min(18.0, box.h - 6, box.w - 6)
     if not text:
@@ -106,26 +90,26 @@ def face(ui: Ui, box: Box, text: str, icon: str, ink: Tint, size: float, align: 
     room = box.w - 12 - (side + 6 if icon else 0)
     size = ui.fitting(text, size, room, "bold", 12)
     wide = min(room, ui.text_width(text, size, "bold")) + (side + 6 if icon else 0)
-    x = box.x + (box.w - wide) / 2 if align == "middle" else box.x + 9
+    x = box.x + (box.w - wide) / 2
     if icon:
         ui.icon(icon, x, box.y + (box.h - side) / 2, side, ink)
         x += side + 6
     ui.text(x, box.y + (box.h - ui.line_height(size)) / 2, text, size, ink, "bold", most=max(8, room))
 
 
-def toggle(ui: Ui, id: str, box: Box, text: str, on: bool, reason: str = "") -> bool:
+def toggle(ui: Ui, id: str, box: Box, text: str, on: bool) -> bool:
     """Draw a labelled switch and return its new state."""
     c = ui.colours
-    hit = ui.hit(id, box, text=text, state=(f"disabled: {reason}" if reason else "on" if on else "off"))
+    hit = ui.hit(id, box, text=text, state="on" if on else "off")
     y = box.y + box.h / 2
     ui.box((box.x, y - 9, 34, 18), mix_colours(c.panel, c.good, 0.55) if on else c.raised, 9, c.good if on else c.edge)
-    ui.circle(box.x + (25 if on else 9), y, 6, c.text if not reason else c.third)
+    ui.circle(box.x + (25 if on else 9), y, 6, c.text)
     if on:
         ui.icon("check", box.x + 25, y, 9, c.panel, centre=True)
-    ui.text(box.x + 44, y - ui.line_height(14) / 2, text, 14, c.text if not reason else c.third, most=box.w - 44)
+    ui.text(box.x + 44, y - ui.line_height(14) / 2, text, 14, c.text, most=box.w - 44)
     ui.focus_ring(id, box)
     pressed = hit.clicked or (hit.focused and ui.take("space"))
-    return on != (pressed and not reason)
+    return on != pressed
 
 
 def slider(ui: Ui, id: str, box: Box, value: float, low: float, high: float, step: float, shown: str = "") -> float:
@@ -158,21 +142,17 @@ def slider(ui: Ui, id: str, box: Box, value: float, low: float, high: float, ste
     return value
 
 
-def tabs(ui: Ui, id: str, box: Box, names: Sequence[str], chosen: int, icons: Sequence[str] = ()) -> int:
+def tabs(ui: Ui, id: str, box: Box, names: Sequence[str], chosen: int) -> int:
     """Draw a row of tabs and return the selected index."""
     c = ui.colours
     x = box.x
     ui.line(box.x, box.bottom - 1, box.right, box.bottom - 1)
     for place, name in enumerate(names):
-        icon = icons[place] if place < len(icons) else ""
-        wide = ui.text_width(name, 14, "bold") + 24 + (20 if icon else 0)
+        wide = ui.text_width(name, 14, "bold") + 24
         part = Box(x, box.y, min(wide, box.right - x), box.h)
         hit = ui.hit(f"{id}.{place}", part, text=name, state="on" if place == chosen else "")
         ink = c.gold if place == chosen else c.text if hit.hovered else c.second
         left = x + 12
-        if icon:
-            ui.icon(icon, left, box.y + (box.h - 14) / 2, 14, ink)
-            left += 20
         ui.text(left, box.y + (box.h - ui.line_height(14)) / 2 - 1, name, 14, ink, "bold", most=part.right - left)
         if place == chosen:
             ui.fill((x + 8, box.bottom - 3, part.w - 16, 3), c.gold)
@@ -209,24 +189,15 @@ def choice_chip(ui: Ui, id: str, x: float, y: float, text: str, on: bool, high: 
     return hit.clicked, wide
 
 
-def drop_down(ui: Ui, id: str, box: Box, options: Sequence[str], chosen: int, reason: str = "") -> int:
+def drop_down(ui: Ui, id: str, box: Box, options: Sequence[str], chosen: int) -> int:
     """Draw a drop-down list and return the selected index."""
     c = ui.colours
     said = options[chosen] if 0 <= chosen < len(options) else ""
-    hit = ui.hit(
-        id,
-        box,
-        keeps="arrows" if ui.memory.get("open list") == id else "",
-        text=said,
-        state=f"disabled: {reason}" if reason else "list",
-    )
-    ui.box(box, c.pressed if hit.hovered and not reason else c.raised, 5, c.edge)
-    ui.text(box.x + 10, box.y + (box.h - ui.line_height(14)) / 2, said, 14, c.text if not reason else c.third, most=box.w - 34)
+    hit = ui.hit(id, box, keeps="arrows" if ui.memory.get("open list") == id else "", text=said, state="list")
+    ui.box(box, c.pressed if hit.hovered else c.raised, 5, c.edge)
+    ui.text(box.x + 10, box.y + (box.h - ui.line_height(14)) / 2, said, 14, c.text, most=box.w - 34)
     ui.icon("chevron-down", box.right - 22, box.y + (box.h - 14) / 2, 14, c.second)
     ui.focus_ring(id, box)
-    if reason:
-        explain(ui, id, box, lambda: Tip(said, ui.translate(DISABLED_WORDS["value"]), note=reason))
-        return chosen
     if hit.clicked:
         ui.memory["open list"] = None if ui.memory.get("open list") == id else id
         ui.memory[id + ".first"] = max(0, chosen - 4)
@@ -274,19 +245,6 @@ def draw_list(ui: Ui, id: str, area: Box, options: Sequence[str], chosen: int, f
         if hit.hovered or place == chosen:
             ui.box(line, c.pressed if hit.hovered else c.raised, 4)
         ui.text(line.x + 8, line.y + 4, options[place], 14, c.gold if place == chosen else c.text, most=line.w - 16)
-
-
-def heading(ui: Ui, box: Box, text: str, right: str = "", icon: str = "") -> float:
-    """Draw an upper-case section heading and return the y coordinate below it."""
-    c = ui.colours
-    x = box.x
-    if icon:
-        ui.icon(icon, x, box.y + 2, 15, c.gold)
-        x += 22
-    ui.text(x, box.y, text.upper(), 13, c.second, "bold", spacing=1.0)
-    if right:
-        ui.text(box.right, box.y, right, 13, c.third, align="right")
-    return box.y + 24
 
 
 def bar(ui: Ui, box: Box, share: float, colour: Tint) -> None:

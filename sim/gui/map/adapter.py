@@ -106,7 +106,7 @@ def _bases(snapshot: Snapshot, territory: Territory, capitals: dict, sites: Mapp
     taken: set[Place] = set()
     owners = territory.for_markers(snapshot)
     for place, row in enumerate(snapshot.world.bases):
-        host, holder = int(row["host"]), int(row["holder"])
+        host = int(row["host"])
         there = host >= 0 and bool(snapshot.world.states["present"][host])
         if row["status"] != kinds.BASE_OPEN or not there or names.states[host] not in capitals:
             continue
@@ -117,8 +117,7 @@ def _bases(snapshot: Snapshot, territory: Territory, capitals: dict, sites: Mapp
             slots = base_slots(owners, code, capitals[code][1], territory.regions)
             at = next((slot for slot in slots if slot not in taken), slots[-1])
         taken.add(at)
-        owner = names.states[holder] if holder >= 0 else ""
-        yield Base(names.bases[place], name, owner, at, float(row["personnel"]))
+        yield Base(names.bases[place], name, at)
 
 
 def _forces(snapshot: Snapshot, capitals: dict):
@@ -217,7 +216,7 @@ def crisis_markers(
         land, near = crisis_location(owners, title, country, enemy, capital, is_inside, fought, territory.regions)
         at = spot_in(owners, land, near, (*taken, capital), territory.regions)
         taken.append(at)
-        yield CrisisMarker(str(int(row["serial"])), words, at, float(row["intensity"]), kind)
+        yield CrisisMarker(str(int(row["serial"])), words, at, float(row["intensity"]))
 
 
 def scene_of_the_fight(places: np.ndarray) -> Place | None:

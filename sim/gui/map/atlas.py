@@ -4,8 +4,6 @@ from pathlib import Path
 
 from sim.scenario.geography.atlas import SEA as SEA
 from sim.scenario.geography.atlas import Atlas as Atlas
-from sim.scenario.geography.atlas import AtlasError as AtlasError
-from sim.scenario.geography.atlas import load as load
 from sim.scenario.geography.atlas import shipped_atlas
 from sim.scenario.models.maps import Regions
 from sim.utils.asset_paths import asset

@@ -32,8 +32,6 @@ class BaseLayer:
     """Members of the alliance in focus: borders between them are light, and a halo surrounds them."""
     fronts: frozenset[frozenset[str]] = frozenset()
     """Pairs of states at war. Their shared border is drawn as a front."""
-    chosen: str = ""
-    """The state whose outline is drawn in gold."""
     regions: Regions = ()
     """The pieces that the scenario draws itself."""
     united: frozenset[str] = frozenset()

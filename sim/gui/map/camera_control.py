@@ -1,7 +1,5 @@
 """Camera control: wheel, drag and keyboard input, and animated moves to a location."""
 
-from collections.abc import Sequence
-
 from sim.gui.kit.boxes import Box
 from sim.gui.kit.core import Hit, Ui
 from sim.gui.map.camera import Camera, Extent, extent_of
@@ -78,33 +76,13 @@ class Steering:
         x, y = ui.held_at
         return abs(ui.place[0] - x) > 4 or abs(ui.place[1] - y) > 4
 
-    def fly_to(self, ui: Ui, place: tuple[float, float], width: float = 0.0) -> None:
-        """Move the camera to a place (longitude, latitude), to `width` km across where given; at once with reduced motion."""
+    def fly_to(self, ui: Ui, place: tuple[float, float]) -> None:
+        """Move the camera to a place (longitude, latitude); at once with reduced motion."""
         if self.camera is None:
-            self.first = (place, width or self.first[1])
+            self.first = (place, self.first[1])
             return
         x, y = place_on(self.kind, place)
-        scale = self.camera.wide / (width / EARTH) if width else self.camera.scale
-        goal = self.camera._replace(x=float(x), y=float(y), scale=scale).within(self.extent, ui.theme.scale)
-        if ui.theme.reduced_motion:
-            self.camera, self.moved_at = goal, ui.instant
-        else:
-            self.flight = (self.camera, goal, ui.instant)
-
-    def show(self, ui: Ui, places: Sequence[tuple[float, float]], box: Box, area: Box, least: float = 2600.0) -> None:
-        """Move the camera so that `places` appear within `area`, with at least `least` km across the map's box."""
-        if self.camera is None or not places:
-            return
-        points = [place_on(self.kind, place) for place in places]
-        xs, ys = [float(x) for x, _ in points], [float(y) for _, y in points]
-        s, wide = ui.theme.scale, self.camera.wide
-        scale = min(
-            area.w * s / max(1e-9, max(xs) - min(xs)), area.h * s / max(1e-9, max(ys) - min(ys)), wide / (least / EARTH)
-        )  # fmt: skip
-        left, top = (area.centre[0] - box.x) * s, (area.centre[1] - box.y) * s
-        x = (max(xs) + min(xs)) / 2 - (left - wide / 2) / scale
-        y = (max(ys) + min(ys)) / 2 + (top - self.camera.high / 2) / scale
-        goal = self.camera._replace(x=x, y=y, scale=scale).within(self.extent, s)
+        goal = self.camera._replace(x=float(x), y=float(y)).within(self.extent, ui.theme.scale)
         if ui.theme.reduced_motion:
             self.camera, self.moved_at = goal, ui.instant
         else:

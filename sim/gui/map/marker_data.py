@@ -13,7 +13,6 @@ class Capital(NamedTuple):
     state: str
     name: str
     at: Place
-    main: bool = True
 
 
 class Base(NamedTuple):
@@ -21,10 +20,7 @@ class Base(NamedTuple):
 
     id: str
     name: str
-    holder: str
     at: Place
-    people: float
-    icon: str = "shield"
 
 
 class ForceMarker(NamedTuple):
@@ -111,7 +107,6 @@ class CrisisMarker(NamedTuple):
     at: Place
     intensity: float
     """0 to 1."""
-    icon: str = ""
 
 
 @dataclass(frozen=True)

@@ -30,7 +30,7 @@ def capital(ui: Ui, overlay: MarkCanvas, box: Box, one: Capital) -> None:
         return
     x, y = point
     dot = Box(x - 4, y - 4, 8, 8)
-    if not overlay.clear(dot) or (not one.main and not overlay.free(dot)):
+    if not overlay.clear(dot):
         return
     ui.circle(x, y, 3.6, (10, 16, 24))
     ui.circle(x, y, 2.4, (240, 246, 250))
@@ -41,7 +41,7 @@ def capital(ui: Ui, overlay: MarkCanvas, box: Box, one: Capital) -> None:
     for left in (x + 7, x - 7 - wide):
         area = Box(left, y - 10, wide, 18)
         if overlay.free(area) and area.x > box.x and area.right < box.right:
-            image = ui.cache.get(("map city", one.name, one.main, ui.theme.scale, ui.theme.text_factor), lambda: _city(ui, one))
+            image = ui.cache.get(("map city", one.name, ui.theme.scale, ui.theme.text_factor), lambda: _city(ui, one))
             s = ui.theme.scale
             edge = (image.get_width() - wide * s) / 2
             ui.blit(image, (round(left * s - edge), round((y - 1) * s - image.get_height() / 2)), 0)
@@ -52,13 +52,13 @@ def capital(ui: Ui, overlay: MarkCanvas, box: Box, one: Capital) -> None:
 
 def _city(ui: Ui, one: Capital) -> pygame.Surface:
     """The name of a city with its halo."""
-    pixels, colour = ui.theme.text_px(14), (236, 241, 246) if one.main else (176, 188, 200)
+    pixels, colour = ui.theme.text_px(14), (236, 241, 246)
     return haloed(fonts.render_text(one.name, pixels, "medium", colour), fonts.render_text(one.name, pixels, "medium", HALO),
                   max(1, round(1.4 * ui.theme.scale)))  # fmt: skip
 
 
-def base(ui: Ui, overlay: MarkCanvas, box: Box, one: Base, flags: dict[str, str]) -> None:
-    """Draw a base as a diamond with its service icon, and its full name on hover."""
+def base(ui: Ui, overlay: MarkCanvas, box: Box, one: Base) -> None:
+    """Draw a base as a diamond with a shield, and its full name on hover."""
     point = overlay.point(ui, box, one.at)
     if point is None:
         return
@@ -68,7 +68,7 @@ def base(ui: Ui, overlay: MarkCanvas, box: Box, one: Base, flags: dict[str, str]
     ui.polygon([(x, y - 11), (x + 11, y), (x, y + 11), (x - 11, y)], (16, 26, 38, 236))
     edge = [(x, y - 11), (x + 11, y), (x, y + 11), (x - 11, y), (x, y - 11)]
     ui.lines(edge, (150, 176, 202) if not over else (244, 206, 112))
-    ui.icon(one.icon, x, y, 11, (196, 214, 232), centre=True)
+    ui.icon("shield", x, y, 11, (196, 214, 232), centre=True)
     overlay.take(area)
     if over:
         name_chip(ui, one.name, Box(x + 14, y - 10, ui.text_width(one.name, 13, "medium") + 14, 20).within(box))

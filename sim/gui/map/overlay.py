@@ -70,7 +70,7 @@ class Overlay:
         for deployment in marks.deployments:
             arcs.draw(ui, self, box, deployment)
         for base in marks.bases:
-            marker_drawing.base(ui, self, box, base, marks.flags)
+            marker_drawing.base(ui, self, box, base)
         for crisis in marks.crises:
             marker_drawing.crisis(ui, self, box, crisis)
         draw_garrisons(ui, self, box, marks.garrisons, marks.flags)
@@ -78,7 +78,7 @@ class Overlay:
             marker_drawing.force(ui, self, box, force, marks.flags)
         for mission in marks.missions:
             marker_drawing.mission(ui, self, box, mission)
-        for capital in sorted(marks.capitals, key=lambda capital: not capital.main):
+        for capital in marks.capitals:
             marker_drawing.capital(ui, self, box, capital)
         for base in marks.bases:
             marker_drawing.base_name(ui, self, box, base)

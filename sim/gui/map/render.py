@@ -76,7 +76,7 @@ def picture(scene: Scene, ground: BaseLayer, camera: Camera, density: float = 1.
     for band, part in bands(surface, camera):
         band.blit(scene.relief.seen(part), (0, 0), special_flags=pygame.BLEND_RGB_MULT)
     lighting.add_glow(surface, pieces, ground, colours, density)
-    _patterned(surface, pieces, ground, colours, camera, density)
+    _patterned(surface, pieces, ground, camera, density)
     for band, part in bands(surface, camera):
         line_drawing.draw(band, scene, ground, part, finer, density)
     return Picture(camera, ground, surface, pieces)
@@ -143,9 +143,7 @@ def bands(surface: pygame.Surface, camera: Camera) -> Iterator[tuple[pygame.Surf
         yield surface.subsurface((0, room, camera.wide, high)), camera._replace(y=y, high=high)
 
 
-def _patterned(
-    surface: pygame.Surface, pieces: np.ndarray, ground: BaseLayer, colours: np.ndarray, camera: Camera, density: float
-) -> None:
+def _patterned(surface: pygame.Surface, pieces: np.ndarray, ground: BaseLayer, camera: Camera, density: float) -> None:
     """Overlay the status patterns, and stripe occupied territory in its controller's colour."""
     looks = dict(ground.looks)
     layers: dict[tuple[str, Colour], list[int]] = {}

@@ -51,7 +51,6 @@ class PointerTarget(NamedTuple):
     mark: str = ""
     clicked: bool = False
     double: bool = False
-    right: bool = False
 
 
 class RenderSettings(NamedTuple):
@@ -137,7 +136,7 @@ class MapView(Steering):
         mark = self.layer.mark
         state = self.state_at(ui, box, ui.place) if hit.hovered and not mark else ""
         clicked = (hit.clicked and not self._dragged(ui)) or (bool(mark) and self.layer.clicked)
-        return PointerTarget(state, mark, clicked, hit.double, hit.right)
+        return PointerTarget(state, mark, clicked, hit.double)
 
     def _draw_all(self, ui: Ui, box: Box, marks: Marks, grain: float) -> None:
         """Draw the map image and its overlay."""

@@ -42,10 +42,10 @@ def marks() -> Marks:
     """One of each sign."""
     return Marks(
         capitals=tuple(Capital(state, *place) for state, place in CAPITALS.items()),
-        bases=(Base("gyumri", "102nd base, Gyumri", "RUS", (43.85, 40.8), 3500.0),),
+        bases=(Base("gyumri", "102nd base, Gyumri", (43.85, 40.8)),),
         forces=(ForceMarker("KAZ", (78.0, 46.0), 3, 4000.0, 0.5),),
         deployments=(Deployment("7-RUS", "Russia → Tajikistan", "450 · 62 % of the way", (37.6, 55.6), (68.8, 38.6), 0.62),),
-        crises=(CrisisMarker("4", "Border clash, Tajikistan", (69.0, 37.2), 0.72, "border_clash"),),
+        crises=(CrisisMarker("4", "Border clash, Tajikistan", (69.0, 37.2), 0.72),),
         flags={"KAZ": "kz", "RUS": "ru"},
     )
 

@@ -6,8 +6,9 @@ from collections import Counter, defaultdict
 import numpy as np
 import pytest
 
-from sim.gui.map.atlas import SEA, AtlasError, atlas, load
+from sim.gui.map.atlas import SEA, atlas
 from sim.gui.map.projections import EARTH
+from sim.scenario.geography.atlas import AtlasError, load
 
 APART = {
     "UA-CRIMEA": "UKR", "UA-DONETSK": "UKR", "UA-LUHANSK": "UKR", "GE-ABKHAZIA": "GEO", "GE-SOUTH-OSSETIA": "GEO",
