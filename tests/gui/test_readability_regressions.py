@@ -1,7 +1,7 @@
 """What a player met and could not read: each of these was wrong or missing once."""
 
 import pytest
-from gui.games import game_on, stage_on, under_consensus
+from gui.games import game_on, stage_on
 from gui.stage import Stage
 
 from sim.game.session import Game
@@ -107,16 +107,6 @@ def test_a_saved_game_is_shown_beside_its_alternatives(tmp_path):
     assert {"Your history", "Without you", "As recorded", "The history so far"} <= set(said)
     with pytest.raises(ValueError, match="not of siberia"):
         screenshot.render_screen(screenshot.ScreenshotRequest("siberia", panel="verdict", save=file))
-
-
-def test_only_a_hopeless_motion_gets_a_warning():
-    made = stage_on("2022-01-05")
-    view = made.app.top.view
-    under_consensus(view.game)
-    one = next(one for one in view.waiting() if one.kind == "appeal")
-    found = view.seen.council.appeal_prospect(one, "peacekeepers").result()
-    assert found.against == "", "nobody is warned of what may well pass"
-    made.app.close()
 
 
 def test_the_ring_of_tab_goes_round_even_where_the_map_is_drawn_twice(stage):

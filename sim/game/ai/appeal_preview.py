@@ -16,8 +16,6 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.number_format import percent
 from sim.utils.language.messages import Message
 
-LOST = 0.1
-"""The chance below which a motion counts as lost."""
 FIRST_RULING = {
     "attack": Message("The council must first rule it an armed attack ({}). Troops of some kind then have a {} chance."),
     "meddling": Message("The council must first rule it foreign meddling ({}). Troops of some kind then have a {} chance."),
@@ -33,8 +31,6 @@ class Prospect(NamedTuple):
 
     instrument: str
     chance: float
-    against: str = ""
-    """The member that would block the motion, if it counts as lost."""
     ruling: Message | None = None
     """If a ruling must come first, a sentence on it and on the chance of each vote."""
     motion: MotionReading | None = None
@@ -74,14 +70,6 @@ def prospect(morning: Rehearsal, levels: Mapping[str, str], decision: OpenDecisi
     then = 1.0
     if motion.claim is not None:
         then = troop_chance(MotionFork(stage.space, stage.setting, serial, aims))
-    against = blocker(motion, order.state) if motion.chance < LOST and motion.refusal is None else ""
     chances = percent(motion.chance), percent(motion.troops_chance or 0.0)
     ruling = None if motion.claim is None else FIRST_RULING[motion.claim.case].fill(*chances)
-    return Prospect(motion.instrument, motion.chance * then, against, ruling, motion)
-
-
-def blocker(motion: MotionReading, asking: str) -> str:
-    """Return the member most likely to vote no, or an empty string if only the appellant can vote."""
-    others = [one for one in motion.voters if one.barred is None and one.state != asking]
-    worst = max(others, key=lambda one: one.no + 0.01 * (1.0 - one.yes), default=None)
-    return worst.state if worst is not None else ""
+    return Prospect(motion.instrument, motion.chance * then, ruling, motion)

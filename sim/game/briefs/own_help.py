@@ -24,13 +24,6 @@ def is_about_staying(game: Game, decision: OpenDecision) -> bool:
     return decision.serial in game.space.world.deployments["awaited_decision"]
 
 
-def question_of(game: Game, decision: OpenDecision) -> str:
-    """Return the question, with the number of troops."""
-    if is_about_staying(game, decision):
-        return translate("Do your {n:,.0f} troops fight on without a mandate?", game.names.language, n=decision.value)
-    return translate("Do you send {n:,.0f} troops of your own?", game.names.language, n=decision.value)
-
-
 def situation_of(game: Game, decision: OpenDecision) -> str:
     """Return the sentence on who has invaded whom, and why the council's answer is not enough."""
     names, crises = game.names, game.space.world.crises

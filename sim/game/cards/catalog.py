@@ -18,8 +18,6 @@ SEATS = DATA / "membership.yaml"
 RESULTS = DATA / "results.yaml"
 WORD = "your-word"
 """The card on which a promise fell due in version 0.1.0. Its saves may hold it."""
-WHOM = "whom"
-"""The placeholder recipient of a promise: the state that the card is bound to."""
 IN_TROUBLE = 0.3
 """The intensity from which cards treat a crisis as serious."""
 

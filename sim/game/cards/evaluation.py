@@ -129,10 +129,6 @@ class Advisers(Government):
         lean = sum(weight * float(pair[field]) for field, weight in GOODWILL.items())
         return min(1.0 - DOUBT, max(DOUBT, EVEN + lean))
 
-    def is_asked(self, name: str) -> bool:
-        """Return whether a card appears by itself rather than being dealt."""
-        return name.startswith(ASKED) or self.cards[name].is_by_itself
-
     def order_for(self, name: str, answer: str, whom: str) -> CardOrder:
         """Return the engine order that an answer gives today, if any, with its price or refusal."""
         entry = self.cards[name].answers[answer].order

@@ -38,23 +38,9 @@ def possible_subjects(cabinet: Government, name: str, roles: Roles | None = None
     return [state for state in holders if card.speaker.of != WHOM or state not in game.seats.people]
 
 
-def is_ally(cabinet: Government, state: str) -> bool:
-    """Return whether a state is a member or signatory of the alliance in focus."""
-    world = cabinet.game.space.world
-    status = int(world.seats["status"][int(world.now["focus"][0]), cabinet.game.names.state(state)])
-    return status in (*kinds.IN, kinds.SIGNATORY)
-
-
 def named(cabinet: Government, place: int) -> str:
     """Return the id of a state index."""
     return cabinet.game.names.states[place]
-
-
-def leading_power(cabinet: Government) -> str:
-    """Return the alliance's leading power, or "" if there is none or it is the state itself."""
-    world = cabinet.game.space.world
-    place = int(world.organisations["leading"][int(world.now["focus"][0])])
-    return named(cabinet, place) if place not in (-1, cabinet.state_index) else ""
 
 
 def feared_by(game: Played | GamePosition, place: int) -> int:

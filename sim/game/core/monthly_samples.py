@@ -95,10 +95,6 @@ class History:
         """Wrap a list of samples without copying it, so it may grow."""
         self.samples = samples
 
-    def last(self, months: int) -> "History":
-        """Return the history of the last `months` months."""
-        return History(self.samples[-months:])
-
     @property
     def days(self) -> np.ndarray:
         """The ordinal day of each sample."""

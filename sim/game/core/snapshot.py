@@ -46,10 +46,6 @@ class Snapshot:
         """Return a field of an organisation, by default the one in focus (`polity.ORGANISATIONS`)."""
         return self.world.organisations[column][self.focus if code is None else self.names.organisation(code)].item()
 
-    def pair(self, column: str, first: str, second: str) -> float:
-        """Return a field of the first state's relation to the second (`polity.PAIRS`)."""
-        return self.world.pairs[column][self.names.state(first), self.names.state(second)].item()
-
     def members(self, organisation: str | None = None) -> tuple[str, ...]:
         """Return the ids of an organisation's members, by default of the one in focus."""
         place = self.focus if organisation is None else self.names.organisation(organisation)

@@ -197,10 +197,6 @@ class MotionFork:
         crisis = self.space.world.crises[self.crisis]
         return Parties(voter, int(crisis["aggressor"]), int(crisis["kind"]), int(crisis["target"]))
 
-    def is_seated(self, state: int) -> bool:
-        """Return whether the state with this index sits in the body that votes, even if it is barred from this vote."""
-        return bool(self.bars[state, 1] >= 0)
-
     def votes(self) -> list[int]:
         """Return the indices of the states that have a vote."""
         return [int(state) for state in np.flatnonzero((self.bars[:, 1] >= 0) & (self.bars[:, 0] == kinds.NO_REASON))]

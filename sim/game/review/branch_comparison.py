@@ -10,7 +10,7 @@ if TYPE_CHECKING:
     from sim.game.core.branch import GameBranch
 
 
-def branch_events(course: "GameBranch", names: Names, since: int = 0, until: int = NEVER) -> list[ChronicleEvent]:
-    """Return a branch's events from day `since` to before `until`, with the names that states had in that branch."""
+def branch_events(course: "GameBranch", names: Names, until: int = NEVER) -> list[ChronicleEvent]:
+    """Return a branch's events before day `until`, with the names that states had in that branch."""
     names = names.without_renames().with_renames(course.events)
-    return [event_from_row(row, names) for row in course.events if since <= int(row["day"]) < until]
+    return [event_from_row(row, names) for row in course.events if int(row["day"]) < until]

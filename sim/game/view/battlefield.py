@@ -52,18 +52,15 @@ class Location(NamedTuple):
     """A location that is fought over. `status` is from the seat's side, and `enemies` are the troops last seen there."""
 
     status: int
-    worth: float
     enemies: float
 
 
 class Unit(NamedTuple):
-    """A unit that is not the enemy's. It is at the location `stood`, and carries out its `task` at `place`."""
+    """A unit that is not the enemy's. It carries out its `task` at `place`."""
 
     row: int
     state: str | None
     men: float
-    ready: float
-    stood: int
     place: int
     task: str
     arrives: int
@@ -92,10 +89,8 @@ class Battlefield:
         """The locations by index."""
         rows, enemy = self._world.theatre_places[self.battle.slot], self._troops[self._troops["side"] == 1 - self.battle.side]
         statuses = words.HELD - rows["status"] if self.is_challenger else rows["status"]
-        enemies, worths = np.bincount(enemy["stood"], enemy["men"], words.PLACES), rows["worth"]
-        return {
-            place: Location(int(statuses[place]), float(worths[place]), float(enemies[place])) for place in self.battle.places
-        }
+        enemies = np.bincount(enemy["stood"], enemy["men"], words.PLACES)
+        return {place: Location(int(statuses[place]), float(enemies[place])) for place in self.battle.places}
 
     @cached_property
     def units(self) -> tuple[Unit, ...]:
@@ -106,8 +101,7 @@ class Battlefield:
             plan, men = self._plans[row] if self._plans["men"][row] > 0.0 else unit, float(unit["men"])
             units.append(
                 Unit(
-                    row, (*battle.names.states, None)[unit["owner"]], men,
-                    float(unit["ready"]), int(unit["stood"]), int(plan["place"]),
+                    row, (*battle.names.states, None)[unit["owner"]], men, int(plan["place"]),
                     words.FORMATION_TASKS[plan["task"]], max(0, int(unit["arrives"]) - today),
                 )
             )  # fmt: skip

@@ -31,12 +31,11 @@ class Resources(NamedTuple):
     """What a government with cards has to spend.
 
     Attributes:
-        influence: In card points, of which it can save up `capacity`.
+        influence: In card points.
         money: In months of its budget, each of which is `month_money` million USD.
     """
 
     influence: float
-    capacity: int
     money: float
     month_money: float
 
@@ -96,7 +95,7 @@ class Situation(Subject):
     def resources(self) -> Resources:
         """Return the seat's influence and money, less what today's orders have used."""
         cabinet = self.game.cabinets[self.state]
-        return Resources(cabinet.ledger.influence, cabinet.ledger.capacity, cabinet.ledger.money, cabinet.month_money)
+        return Resources(cabinet.ledger.influence, cabinet.ledger.money, cabinet.month_money)
 
     @cached_until_change
     def indicators(self) -> tuple[Indicator, ...]:

@@ -10,6 +10,7 @@ from sim.game.cards.generic_cards import generic_cards
 from sim.game.storage import saves
 from sim.rules.orders.card_actions import CHANGES, Act
 from sim.rules.orders.order_log import Orders
+from sim.rules.vocab.cards import ASKED
 
 pytestmark = pytest.mark.extended
 
@@ -74,7 +75,8 @@ def test_an_old_generic_card_whose_id_was_reused_is_shown_but_not_dealt_again(tm
     for one in (game, saves.load(saves.save(game, tmp_path / "again.article4"))):
         cabinet = one.cabinet
         saved = one.beginning.begun.cards[cabinet.state]
-        reused = [name for name in saved if name in generic_cards() and not cabinet.is_asked(name)]
+        asked = [name for name in saved if name.startswith(ASKED) or cabinet.cards[name].is_by_itself]
+        reused = [name for name in saved if name in generic_cards() and name not in asked]
         assert reused
         assert all(cabinet.cards[name] == saved[name] and name not in cabinet.dealable for name in reused)
         assert cabinet.dealable.keys() & generic_cards().keys()
