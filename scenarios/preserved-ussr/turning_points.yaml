@@ -733,7 +733,7 @@ events:
               title: "Sign"
               narrative: >-
                 {leader} signed a decree brought by unpaid generals, who took over the government and levied a Union tax
-              text: "Officers govern and levy a Union tax. The West will not lend."
+              text: "Officers rule and levy a Union tax. The West will not lend."
               weight: "(0.5 + grievance(UNI, RUS)) * (1 + 0.9 * hardness(UNI))"
               do:
                 - set: {flag: marshals, to: true}
