@@ -109,7 +109,6 @@ class EventTrace(NamedTuple):
     name: str
     entry: EventEntry
     fired: tuple[int, ...]
-    fell_away: bool
     clauses: tuple[ClauseTrace, ...]
     looks: int
     all_held: int
@@ -166,11 +165,8 @@ def trace_event(start: Start, name: str, seed: int) -> EventTrace:
             earlier.append(int(run.space.world.events["last_day"][before]))
         if run.fault is not None:
             break
-    fell = bool(run.space.world.events["fell_away"][place])
     obstacle = "" if fired else obstacle or _why_never_due(start, run, name, parts)
-    return EventTrace(
-        name, entry, tuple(fired), fell, clauses, looks, held, tuple(earlier), heard, run.fault, is_barred, obstacle
-    )
+    return EventTrace(name, entry, tuple(fired), clauses, looks, held, tuple(earlier), heard, run.fault, is_barred, obstacle)
 
 
 def _why_dropped(run: Run, place: int) -> str:

@@ -1,7 +1,7 @@
 """`article4 compare`: run scenarios with common random numbers; report their differences and first divergence."""
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated
+from typing import Annotated
 
 import typer
 
@@ -21,9 +21,6 @@ from sim.cli.options import (
 from sim.cli.output import write_json
 from sim.experiments.batch.limits import LARGEST_SEED, MOST_RUNS
 from sim.experiments.drivers.options import ExecutionOptions, RunOptions, recorded_until, uncertainty, usable_cores
-
-if TYPE_CHECKING:
-    pass
 
 
 def command(

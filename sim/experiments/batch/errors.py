@@ -9,6 +9,4 @@ class Interrupted(Exception):
     """The user stopped the batch. Finished runs are saved."""
 
     def __init__(self, done: int, wanted: int):
-        self.done = done
-        self.wanted = wanted
         super().__init__(f"interrupted after {done} of {wanted} runs; run the same command again to resume")

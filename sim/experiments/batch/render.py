@@ -274,28 +274,14 @@ def comparison_blocks(comparison: Data) -> list[Block]:
     return made
 
 
-def unpaired_blocks(other: Mapping[str, Any], most: int | None = None) -> list[Block]:
-    """Return a table for each of two compared scenarios that has measures which the other lacks.
-
-    Args:
-        other: An item of `others` in a comparison.
-        most: The most rows in a table, or None for all.
-    """
+def unpaired_blocks(other: Mapping[str, Any]) -> list[Block]:
+    """Return a table for each side of an item of `others` in a comparison, if it has measures which the other side lacks."""
     rows: dict[str, list[tuple[str, ...]]] = {}
     for entry in other.get("unpaired", ()):
         title = (entry["meaning"] or entry["name"]) + (f", given {entry['given']}" if entry.get("given") else "")
         rows.setdefault(entry["scenario"], []).append((title, _valued(entry), entry["unit"]))
     note = "Not compared. To compare a measure, define it alike in both scenarios."
-    return [
-        Block(
-            f"Measured only in {name}" + (f" ({most} of {len(own)})" if own[:most] != own else ""),
-            note,
-            ("measure", "value", "unit"),
-            own[:most],
-            texts=(0, 2),
-        )
-        for name, own in rows.items()
-    ]
+    return [Block(f"Measured only in {name}", note, ("measure", "value", "unit"), own, (0, 2)) for name, own in rows.items()]
 
 
 def rules_warning(comparison: Data, name: str) -> str:

@@ -49,12 +49,6 @@ def tally(lived: RunResults) -> Tally:
     return Tally(last, reached.sum(axis=0), whole.sum(axis=0), (whole * whole).sum(axis=0), inside.sum(axis=0))
 
 
-def nothing(years: int, states: int) -> Tally:
-    """Return an empty tally."""
-    counts = np.zeros((years, len(QUANTITIES)), np.int64)
-    return Tally(np.zeros(years, np.int64), np.zeros(years, np.int64), counts, counts, np.zeros((years, states), np.int64))
-
-
 def membership(sums: Tally, year: int, state: int) -> Estimate:
     """Return the proportion of runs in which a state is a member at a year's end. Both arguments are indices."""
     return share(int(sums.seats[year, state]), int(sums.runs[year]))

@@ -90,11 +90,6 @@ class MilestoneReader:
         """The date of each recorded war, from which living history may move it."""
         self._expressions: dict[str, Expression | None] = {}
 
-    def milestones(self, seed: int) -> list[Milestone] | None:
-        """Return the milestones of the run with this seed in date order, or None if it ends with an error."""
-        rows = self.chronicle(seed)
-        return None if rows is None else [*self.read(rows)]
-
     def chronicle(self, seed: int) -> np.ndarray | None:
         """Return the chronicle of the run with this seed, or None if it ends with an error."""
         run = Run(self.start, seed)

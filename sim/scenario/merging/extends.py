@@ -6,7 +6,6 @@ where a value came from and what it overrode.
 """
 
 from collections.abc import Iterator
-from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -24,7 +23,6 @@ from sim.scenario.merging.what_if import drop_the_past, keep_the_past, name_afte
 from sim.scenario.migration.retired import retired_key_warnings
 from sim.scenario.migration.upgrade_keys import upgrade_source
 from sim.scenario.models.translations import find_texts
-from sim.scenario.reader.cache import read
 from sim.scenario.reader.catalogues import Catalogue, catalogues_of
 from sim.scenario.reader.discovery import find_beside, find_elsewhere, find_parent, shipped_id, unknown
 from sim.scenario.reader.document import FileDocument, KeyPath
@@ -34,7 +32,6 @@ from sim.scenario.reader.merged_source import (
     MergedSource,
     Wanted,
     add_borders,
-    included_files,
     merge_documents,
     read_scenario,
     read_scenario_text,
@@ -112,16 +109,6 @@ def parents_of(path: Path) -> list[dict[str, Any]]:
     """Return the resolved data of each scenario that a main file extends. Raises ScenarioError."""
     own, together = read_scenario(path), ReadContext()
     return [_parent(own, *parent, path, (), together)[0].data for parent in _parents(own)]
-
-
-def files_of(path: Path) -> Iterator[Path]:
-    """Yield the files included by a scenario and its ancestors, without reading them. Raises ScenarioError."""
-    mains = [path]
-    for main in islice(mains, MAX_LAYERS):
-        yield from included_files(main)
-        document = read(main)
-        own = MergedSource(document.data if isinstance(document.data, dict) else {}, {(): (document, ())})
-        mains += [parent for _, name in _parents(own) if (parent := _find(name, main)) not in mains]
 
 
 def translate_texts(written: MergedSource, layers: tuple[Layer, ...]) -> list[Diagnostic]:

@@ -78,13 +78,6 @@ def is_written(charter: Any, way: list[str]) -> bool:
 # -- overrides of expectations -------------------------------------------------------------------------------------------------
 
 
-def overrides(text: str) -> Iterator[tuple[int, str]]:
-    """Yield every `path=value` under the `set` of an expectation, with the offset of its path."""
-    for path, node in nodes(ParsedText(text).root):
-        if len(path) == 4 and (path[0], path[2]) == ("expect", "set") and isinstance(node, yaml.ScalarNode):
-            yield text.index(node.value.partition("=")[0], node.start_mark.index), node.value
-
-
 def settings(text: str, node: yaml.SequenceNode, law: OldLaw, file: Path) -> Iterator[Edit]:
     """Yield the edits that convert the `set` of an expectation; one old key may become several."""
     so_far: dict[str, dict[str, Any]] = {}

@@ -7,11 +7,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from sim.experiments.batch import shards
-from sim.experiments.batch.yearly_totals import nothing
+from sim.experiments.batch.yearly_totals import Tally
 
 TABLES = ("runs", "decisions")
 MARK = "a mark"
 SEEDS = np.arange(21, 31, dtype=np.uint64)
+SUMS = Tally(*(np.ones(shape, np.int64) for shape in (3, 3, (3, 4), (3, 4), (3, 2))))
 
 
 @pytest.fixture
@@ -21,7 +22,7 @@ def shard(tmp_path):
         "runs": pl.DataFrame({"seed": SEEDS}),
         "decisions": pl.DataFrame({"date": ["2000-01-01"] * 30}),
     }
-    shards.write_shard(tmp_path, 20, 29, shards.pack_shard(tables, nothing(3, 2), MARK))
+    shards.write_shard(tmp_path, 20, 29, shards.pack_shard(tables, SUMS, MARK))
     (found,) = shards.find_shards(tmp_path)
     return found
 
@@ -30,7 +31,7 @@ def test_what_was_kept_comes_back(shard):
     assert (shard.first, shard.last, shard.runs) == (20, 29, 10)
     assert shard.is_whole(MARK, TABLES, SEEDS)
     assert shard.table("runs")["seed"].to_list() == SEEDS.tolist()
-    assert all(np.array_equal(a, b) for a, b in zip(shard.sums(), nothing(3, 2), strict=True))
+    assert all(np.array_equal(a, b) for a, b in zip(shard.sums(), SUMS, strict=True))
 
 
 def test_every_way_of_being_cut_short_is_noticed(shard):

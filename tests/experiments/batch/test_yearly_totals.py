@@ -1,12 +1,14 @@
 """Yearly sums: the same in any order, and the same as NumPy's."""
 
+from functools import reduce
+
 import numpy as np
 import pytest
 from batch_world import SIX, start_of
 
 from sim.experiments.batch.limits import MOST_RUNS
 from sim.experiments.batch.worker import LocalWorker
-from sim.experiments.batch.yearly_totals import GRAINS, QUANTITIES, nothing, quantity, tally
+from sim.experiments.batch.yearly_totals import GRAINS, QUANTITIES, Tally, quantity, tally
 from sim.utils.intervals import mean
 
 
@@ -23,12 +25,9 @@ def part(lived, runs):
 
 def test_any_order_and_any_division_give_the_same_sums(lived):
     whole = tally(lived)
-    years, states = lived.seats.shape[1:]
     order = np.random.default_rng(1).permutation(30)
     for pieces in ([order], np.array_split(order, 7), np.array_split(order, 30)):
-        total = nothing(years, states)
-        for piece in pieces:
-            total = total.plus(tally(part(lived, piece)))
+        total = reduce(Tally.plus, (tally(part(lived, piece)) for piece in pieces))
         for mine, theirs in zip(whole, total, strict=True):
             assert np.array_equal(mine, theirs)
 

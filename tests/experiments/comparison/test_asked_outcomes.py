@@ -131,9 +131,8 @@ def test_the_tables_count_what_the_chronicles_show(crises, tmp_path):
     seeds, reader = range(1, 7), MilestoneReader(build(load("real-timeline"), crises=crises))
     lab.batch("real-timeline", len(seeds), crises=crises, out=tmp_path, jobs=1)
     stored = {one.key: one.counts[0].sum() for one in StoredMilestones([tmp_path] * 2, [reader] * 2)}
-    traced = Counter(
-        one.key for seed in seeds for one in reader.milestones(seed) if one.category in (CRISIS, HELP, DEFEAT, MOVED)
-    )
+    milestones = (one for seed in seeds for one in reader.read(reader.chronicle(seed)))
+    traced = Counter(one.key for one in milestones if one.category in (CRISIS, HELP, DEFEAT, MOVED))
     assert {key[0] for key in stored} >= {HELP, DEFEAT}
     for key in {*stored, *(key for key in traced if key[0] != "event")}:  # a recorded attack may open no crisis
         # The CIS also sends peacekeepers that nobody asked for, which answer no appeal in the chronicle.

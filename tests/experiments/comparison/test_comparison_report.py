@@ -146,7 +146,8 @@ def test_a_changed_list_shows_only_the_items_that_differ():
 
 
 def test_a_scripted_crisis_is_one_milestone():
-    milestones = MilestoneReader(build(load(MINIMAL))).milestones(1)
+    reader = MilestoneReader(build(load(MINIMAL)))
+    milestones = reader.read(reader.chronicle(1))
     assert [one.key for one in milestones if one.category == CRISIS][:2] == [("event", "raid"), ("event", "riots")]
 
 
@@ -183,7 +184,8 @@ def test_a_stored_comparison_without_paths_opens_and_claims_none(compared, tmp_p
 
 
 def test_a_recorded_attack_that_opens_no_crisis_counts_as_one():
-    milestones = MilestoneReader(build(load("real-timeline"))).milestones(1)
+    reader = MilestoneReader(build(load("real-timeline")))
+    milestones = reader.read(reader.chronicle(1))
     assert [one.category for one in milestones if one.event == "crimea_2014"] == [CRISIS]
 
 
