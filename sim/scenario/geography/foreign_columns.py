@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from sim.scenario.errors import quote
-from sim.scenario.reader.document import IDENTIFIER
+from sim.scenario.reader.document import IDENTIFIER, as_mapping
 from sim.scenario.reader.geojson import Doubts, Properties, feature_of, id_of, is_published, lands_in
 from sim.scenario.reader.languages import is_by_language
 
@@ -29,9 +29,9 @@ class ColumnFilter:
         states: dict[str, tuple[str, ...]] = {}
         lands: set[str] = set()
         for data in layers:
-            for id, state in mapping_in(data.get("states")).items():
+            for id, state in as_mapping(data.get("states")).items():
                 states[id] = names_of(state) or states.get(id, ())
-            lands.update(*(mapping_in(mapping_in(data.get("map")).get(key)) for key in ("lands", "shown_as")))
+            lands.update(*(as_mapping(as_mapping(data.get("map")).get(key)) for key in ("lands", "shown_as")))
         return cls(tuple(states.items()), frozenset(lands))
 
     def __call__(self, features: list[Properties]) -> tuple[list[Properties], Doubts]:
@@ -80,15 +80,10 @@ class ColumnFilter:
         return cleaned, list(doubts.values())
 
 
-def mapping_in(value: object) -> dict[str, Any]:
-    """Return an unvalidated value if it is a mapping, or else an empty one."""
-    return value if isinstance(value, dict) else {}
-
-
 def names_of(state: object) -> tuple[str, ...]:
     """Return the names of an unvalidated state in all of its languages."""
-    name = mapping_in(state).get("name")
-    return tuple(text for text in (name, *mapping_in(name).values()) if isinstance(text, str))
+    name = as_mapping(state).get("name")
+    return tuple(text for text in (name, *as_mapping(name).values()) if isinstance(text, str))
 
 
 def _unusable_keys(feature: Properties, pieces: set[str], owners: set[str], spellings: set[str]) -> set[str]:

@@ -17,11 +17,11 @@ from sim.scenario.geography import border_fitting, outline_shapes
 from sim.scenario.geography.atlas import shipped_atlas
 from sim.scenario.geography.border_fitting import NOBODY, shares_of
 from sim.scenario.geography.feature_matching import StateMatcher, label_of
-from sim.scenario.geography.foreign_columns import mapping_in, names_of
+from sim.scenario.geography.foreign_columns import names_of
 from sim.scenario.geography.outline_shapes import GRID, SLIVER, Shape, invalidity, land_of, pieces_under, polygons_of, shape_of
 from sim.scenario.reader.attachments import BORDERS
 from sim.scenario.reader.cache import stored_on_disk
-from sim.scenario.reader.document import Document
+from sim.scenario.reader.document import Document, as_mapping
 from sim.scenario.reader.geojson import MANY_COUNTRIES, Feature, in_parts
 from sim.scenario.reader.merged_source import MergedSource
 from sim.utils.countries.known_states import ids_by
@@ -52,7 +52,7 @@ def apply_published_map(written: MergedSource, document: Document, newer: Contai
     Returns:
         The errors and warnings about the file as a whole.
     """
-    entry, states = written.data["map"], mapping_in(written.data.get("states"))
+    entry, states = written.data["map"], as_mapping(written.data.get("states"))
     if not isinstance(entry.get("shown_as", {}), dict):
         return []  # validation reports it
     features: tuple[Feature, ...] = document.data
@@ -77,7 +77,7 @@ def apply_published_map(written: MergedSource, document: Document, newer: Contai
         feature, id = features[claimants.index(claimant)], f"{claimant}-REST" if claimant in borders else claimant
         area = shapely.MultiPolygon(polygons_of(shapely.union_all(list(own.values()), grid_size=GRID)))
         borders[id] = {"owner": claimant, "within": list(own), "outline": in_parts(shapely.to_wkt(area, rounding_precision=4))}
-        if name := states[claimant].get("name") if mapping_in(states.get(claimant)) else label_of(feature):
+        if name := states[claimant].get("name") if as_mapping(states.get(claimant)) else label_of(feature):
             borders[id]["name"] = name
         written.origins[(*BORDERS, id)] = (Document(borders[id], {(): feature.place}, document.lines, {}), (*BORDERS, id))
     written.data["map"] = entry | {"shown_as": shown_as, "borders": borders}
@@ -134,7 +134,7 @@ def _changes(
     """Return the new owners of whole pieces, and each claimant's parts by piece. What the scenario assigns or draws stays."""
     base = shipped_atlas()
     lists = entry.get("shown_as", {}) | {
-        id: mapping_in(land).get("pieces") for id, land in mapping_in(entry.get("lands")).items()
+        id: as_mapping(land).get("pieces") for id, land in as_mapping(entry.get("lands")).items()
     }
     assigned = {str(piece): owner for owner, pieces in lists.items() if isinstance(pieces, list) for piece in pieces}
     whole: dict[str, str] = {}
@@ -162,7 +162,7 @@ def _changes(
 
 def _drawn_in(border: object, *lands: str) -> Shape | None:
     """Return the shape of an entry of `map.borders` if it is usable and may take from one of some lands."""
-    outline, within = mapping_in(border).get("outline"), mapping_in(border).get("within")
+    outline, within = as_mapping(border).get("outline"), as_mapping(border).get("within")
     if within and isinstance(within, list) and not any(land in within for land in lands):
         return None
     text = "".join(map(str, outline)) if isinstance(outline, list) else str(outline)

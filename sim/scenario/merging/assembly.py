@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
 from sim.scenario.errors import Diagnostic, SourceLocation
-from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.document import Document, KeyPath, as_mapping
 from sim.scenario.reader.languages import LANGUAGE_CODES, is_by_language
 from sim.scenario.reader.merged_source import MergedSource
 from sim.utils.language.translation import get_language, names_in
@@ -129,8 +129,3 @@ class LayerMerger:
                 return str(name[language])
             name = name.get("en") or next(iter(name.values()))
         return names_in(language).get(str(name), str(name)) if name else str(value)
-
-
-def as_mapping(node: Any) -> dict[str, Any]:
-    """Return the node if it is a mapping, otherwise an empty one. Schema validation reports the wrong type."""
-    return node if isinstance(node, dict) else {}

@@ -11,14 +11,12 @@ from typing import Any
 from pydantic import TypeAdapter, ValidationError
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.authorship import file_of
-from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.merging.voting import amendments_in, later_layers
 from sim.scenario.models.charters import HOME, Charter, RapidForce, as_rapid_force, merged
 from sim.scenario.models.common import Series
 from sim.scenario.models.series import knots, value_on
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping, mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 CASES = ("attack", "border", "quarrel", "revolt", "terror")

@@ -9,12 +9,11 @@ from math import log10
 from typing import Any
 
 from sim.scenario.merging.incomplete_crises import BETWEEN_STATES, incomplete_crises
-from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.models.crises import ActorEntry, CrisisEffect
 from sim.scenario.models.effects.crises import War
 from sim.scenario.models.schema import DisputeEntry, StateEntry
 from sim.scenario.models.series import knots, value_on
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 Derived = tuple[float | bool, str]

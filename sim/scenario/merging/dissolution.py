@@ -4,8 +4,8 @@ from dataclasses import replace
 from typing import Any
 
 from sim.scenario.errors import Diagnostic
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.state_names import names_of
+from sim.scenario.reader.document import as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 
 VERBS = ("dissolve", "disband", "abolish", "dismantle", "terminate")

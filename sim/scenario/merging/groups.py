@@ -6,8 +6,8 @@ from typing import Any
 
 from sim.rules.world.tables.quantities import FROM_DATES, PAIR, REGISTER, STATE
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.assembly import TemplateLayer, as_mapping, assemble
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.merging.assembly import TemplateLayer, assemble
+from sim.scenario.reader.document import KeyPath, as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.reader.pair_keys import split_pair
 

@@ -11,7 +11,7 @@ from sim.rules.vocab.cards import ALLIANCE, LEADER, ME, WHOM
 from sim.scenario.merging.assembly import Assembled, LayerMerger, TemplateLayer
 from sim.scenario.models.card_logic.card_conditions import join_conditions
 from sim.scenario.models.card_logic.card_events import TRIGGER_NOTE, hidden_event_id, needs_event, trigger_event_id
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 
 NAMING = (
@@ -41,11 +41,11 @@ def add_hidden_events(written: MergedSource) -> None:
     data = written.data
     if not isinstance(data.get("states"), dict) or not isinstance(data.get("events", {}), dict):
         return
-    for name, card in _mapping(data.get("cards")).items():
-        if trigger := _read_trigger(data, _mapping(card)):
+    for name, card in as_mapping(data.get("cards")).items():
+        if trigger := _read_trigger(data, as_mapping(card)):
             for state, whom in _bindings(data, card, [{"trigger": {"state": trigger}}]):
                 _add_trigger(written, name, trigger_event_id(name, state, whom), _bound(trigger, _aliases(data, state, whom)))
-        for answer, way, path in _outcomes(name, _mapping(card)):
+        for answer, way, path in _outcomes(name, as_mapping(card)):
             effects = written.value((*path, "do"))
             chosen = [index for index, effect in enumerate(effects if isinstance(effects, list) else ()) if _needs_event(effect)]
             for state, whom in _bindings(data, card, [effects[index] for index in chosen]) if chosen else ():
@@ -54,37 +54,33 @@ def add_hidden_events(written: MergedSource) -> None:
 
 def has_hidden_events(written: MergedSource) -> bool:
     """Return whether a card has a trigger or an effect that needs an event. Such cards add rows to the script of every run."""
-    cards = _mapping(written.data.get("cards")).items()
-    if any(_read_trigger(written.data, _mapping(card)) for _, card in cards):
+    cards = as_mapping(written.data.get("cards")).items()
+    if any(_read_trigger(written.data, as_mapping(card)) for _, card in cards):
         return True
-    lists = (written.value((*path, "do")) for name, card in cards for _, _, path in _outcomes(name, _mapping(card)))
+    lists = (written.value((*path, "do")) for name, card in cards for _, _, path in _outcomes(name, as_mapping(card)))
     return any(_needs_event(effect) for effects in lists if isinstance(effects, list) for effect in effects)
-
-
-def _mapping(node: Any) -> dict[str, Any]:
-    return node if isinstance(node, dict) else {}
 
 
 def _outcomes(name: str, card: dict[str, Any]) -> Iterator[tuple[str, str, KeyPath]]:
     """Yield the answer, way and path of each outcome that a card may have."""
     yield "", "works", ("cards", name, "leave")
-    for answer in _mapping(card.get("answers")):
+    for answer in as_mapping(card.get("answers")):
         for way in ("works", "fails"):
             yield answer, way, ("cards", name, "answers", answer, way)
 
 
 def _needs_event(effect: Any) -> bool:
-    return any(needs_event(key, body) for key, body in _mapping(effect).items() if isinstance(body, dict))
+    return any(needs_event(key, body) for key, body in as_mapping(effect).items() if isinstance(body, dict))
 
 
 def _bindings(data: dict[str, Any], card: dict[str, Any], effects: list[dict[str, Any]]) -> Iterator[tuple[str, str]]:
     """Yield the states that `me` and `whom` can be. `whom` is "" if the effects do not name it or the card is about no state."""
     states = data["states"]
-    values = [str(_mapping(body).get(key)) for effect in effects for body in effect.values() for key in NAMING]
+    values = [str(as_mapping(body).get(key)) for effect in effects for body in effect.values() for key in NAMING]
     values += [str(effect.get("if")) for effect in effects]
-    speaker = _mapping(card.get("speaker")).get("of")
+    speaker = as_mapping(card.get("speaker")).get("of")
     about = card.get("whom") or (speaker if speaker not in (ME, WHOM) else None)
-    is_about = about or card.get("after") or any(_mapping(one).get("order") for one in _mapping(card.get("answers")).values())
+    is_about = about or card.get("after") or any(as_mapping(one).get("order") for one in as_mapping(card.get("answers")).values())
     for state in card["seats"] if isinstance(card.get("seats"), list) else ():
         if not isinstance(state, str) or state not in states:
             continue
@@ -96,8 +92,8 @@ def _bindings(data: dict[str, Any], card: dict[str, Any], effects: list[dict[str
 
 def _aliases(data: dict[str, Any], state: str, whom: str) -> dict[str, str]:
     """Return the ids that a card's words stand for, as `compile_cards.Deck.bind` does."""
-    focus, organisations = str(data.get("focus")), _mapping(data.get("organisations"))
-    leader = _mapping(organisations.get(focus)).get("leading") or state
+    focus, organisations = str(data.get("focus")), as_mapping(data.get("organisations"))
+    leader = as_mapping(organisations.get(focus)).get("leading") or state
     words = {ME: state, WHOM: whom, LEADER: str(leader), ALLIANCE: focus}
     return {word: id for word, id in words.items() if id and word not in (organisations if word == ALLIANCE else data["states"])}
 
@@ -113,7 +109,7 @@ def _add(written: MergedSource, name: str, outcome: KeyPath, chosen: list[int], 
         effect = merger.joined((*path, "do", len(effects)), [TemplateLayer(written.value(source), source)], False)
         if "if" in effect:
             effect["if"] = _bound(effect["if"], aliases)
-        if all(_bind(_mapping(body), aliases) for body in effect.values()):
+        if all(_bind(as_mapping(body), aliases) for body in effect.values()):
             effects.append(effect)
     if not effects:
         return
@@ -129,13 +125,13 @@ def _read_trigger(data: dict[str, Any], card: dict[str, Any]) -> dict[str, Any]:
     """Return a card's trigger as the keys of an event, or nothing if it needs no event."""
     trigger = {key: card[key] for key in ("on", "when", "hazard") if card.get(key) is not None}
     trigger |= {"after": card["after"]} if isinstance(card.get("after"), str) else {}
-    if len(trigger) > 1 and (trigger.keys() != {"when", "hazard"} or _mapping(card["hazard"]).get("if") is not None):
+    if len(trigger) > 1 and (trigger.keys() != {"when", "hazard"} or as_mapping(card["hazard"]).get("if") is not None):
         return {}  # `check_card_triggers` reports it
     if trigger.keys() == {"when"} and isinstance(card["when"], str):
         # A condition that turns true before the card's period or during its cooldown is not lost.
         trigger["when"] = join_conditions(card["when"], f"today >= '{card['since']}'" if card.get("since") else None)
         trigger["cooldown"] = card.get("cooldown", 0)
-    return _with_facts(trigger | {"delay": card.get("delay", 0)}, _mapping(data.get("facts"))) if trigger else {}
+    return _with_facts(trigger | {"delay": card.get("delay", 0)}, as_mapping(data.get("facts"))) if trigger else {}
 
 
 def _with_facts(value: Any, facts: dict[str, Any]) -> Any:
@@ -143,7 +139,7 @@ def _with_facts(value: Any, facts: dict[str, Any]) -> Any:
     if isinstance(value, dict):
         return {key: _with_facts(one, facts) for key, one in value.items()}
     if isinstance(value, str):
-        return _FACT.sub(lambda fact: f"({_mapping(facts.get(fact[1])).get('condition', fact[0])})", value)
+        return _FACT.sub(lambda fact: f"({as_mapping(facts.get(fact[1])).get('condition', fact[0])})", value)
     return value
 
 

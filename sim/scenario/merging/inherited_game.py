@@ -8,9 +8,9 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.removals import list_ids, mapping_entries, names_in, note_left_out
+from sim.scenario.merging.removals import list_ids, names_in, note_left_out
 from sim.scenario.models.card_logic.card_conditions import ANSWERED
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 GAME = ("bookmarks", "cards")

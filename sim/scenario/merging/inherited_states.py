@@ -23,29 +23,29 @@ def fit_to_own_states(base: MergedSource, own: MergedSource, removed: set[str]) 
     That is the pairs and disputes of a removed state and its place in groups and under `for`; and for a defined one, the
     pairs that the file writes in the other order, and its seats if it appears only later.
     """
-    own_states = _entries(own, "states")
+    own_states = own.mapping("states")
     defined = {name for name, state in own_states.items() if isinstance(state, dict) and set(state) >= WHOLE_STATE}
-    gone, states = removed - set(own_states), {*_entries(base, "states"), *removed}
-    for key in list(_entries(base, "pairs")) if defined or gone else ():
+    gone, states = removed - set(own_states), {*base.mapping("states"), *removed}
+    for key in list(base.mapping("pairs")) if defined or gone else ():
         for first, second in ((key[:cut], key[cut + 1 :]) for cut, letter in enumerate(str(key)) if letter == "-"):
-            is_rewritten = f"{second}-{first}" in _entries(own, "pairs") and {first, second} & defined
+            is_rewritten = f"{second}-{first}" in own.mapping("pairs") and {first, second} & defined
             if {first, second} <= states and (is_rewritten or {first, second} & gone):
                 base.drop(("pairs", key))
                 break
     _fit_disputes(base, own, gone)
-    repeated = (event.get("for") for event in _entries(base, "events").values() if isinstance(event, dict))
-    for listed in (*_entries(base, "groups").values(), *repeated) if gone else ():
+    repeated = (event.get("for") for event in base.mapping("events").values() if isinstance(event, dict))
+    for listed in (*base.mapping("groups").values(), *repeated) if gone else ():
         if isinstance(listed, list):
             listed[:] = [state for state in listed if str(state) not in gone]
     for state in (name for name in defined if own_states[name].get("appears")):
-        for organisation in _entries(base, "organisations"):
-            if state in _entries(base, "organisations", organisation, "members"):
+        for organisation in base.mapping("organisations"):
+            if state in base.mapping("organisations", organisation, "members"):
                 base.drop(("organisations", organisation, "members", state))
 
 
 def _fit_disputes(base: MergedSource, own: MergedSource, gone: set[str]) -> None:
     """Let a file's own dispute take the place of an inherited one of the same pair, for as long as it lasts."""
-    inherited, written = _entries(base, "disputes"), _entries(own, "disputes")
+    inherited, written = base.mapping("disputes"), own.mapping("disputes")
     added = [dispute for name, entry in written.items() if name not in inherited and (dispute := _period_of(entry))]
     for name, entry in list(inherited.items()) if added or gone else ():
         if name in written or (old := _period_of(entry)) is None:
@@ -71,7 +71,7 @@ def _period_of(entry: Any) -> tuple[set[str], date, date] | None:
 
 def successions_of(base: MergedSource, own: MergedSource, removed: set[str]) -> set[str]:
     """Return the inherited events that only change the leader of a state that the file removes."""
-    gone = removed - set(_entries(own, "states"))
+    gone = removed - set(own.mapping("states"))
 
     def is_succession(effect: Any) -> bool:
         body = effect.get("leader") or effect.get("leader_exit") if isinstance(effect, dict) else None
@@ -79,12 +79,7 @@ def successions_of(base: MergedSource, own: MergedSource, removed: set[str]) -> 
 
     return {
         name
-        for name, event in (_entries(base, "events").items() if gone else ())
+        for name, event in (base.mapping("events").items() if gone else ())
         if isinstance(event, dict) and "crisis" not in event and own.value(("events", name)) is None
         if isinstance(effects := event.get("do"), list) and effects and all(map(is_succession, effects))
     }
-
-
-def _entries(source: MergedSource, *path: str) -> dict[str, Any]:
-    entries = source.value(path)
-    return entries if isinstance(entries, dict) else {}

@@ -7,10 +7,8 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from sim.scenario.errors import Diagnostic
-from sim.scenario.merging.assembly import as_mapping
-from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.merging.voting import AMENDMENT, CRISIS_MATTERS, apply_voting, rule_for, unknown_rule
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping, mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 LEVER_EVENTS = {"covers": "treaty-covers", "voting": AMENDMENT, "force": "treaty-force"}

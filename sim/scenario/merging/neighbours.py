@@ -8,10 +8,10 @@ from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import Any
 
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.overlay import merge_over
 from sim.scenario.merging.state_mentions import mentions_in
 from sim.scenario.reader.cache import read
+from sim.scenario.reader.document import as_mapping
 from sim.scenario.reader.merged_source import MergedSource, merge_documents
 
 

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from sim.scenario.merging.removals import mapping_entries
+from sim.scenario.reader.document import mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 NAMED = ("states", "organisations", "events", "flags", "variables", "facts", "endings", "bases", "units", "garrisons", "stocks")

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from sim.scenario.errors import Diagnostic, quote
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 NEVER = {
@@ -122,11 +122,6 @@ def _questions(base: MergedSource) -> Iterator[tuple[KeyPath, dict[str, Any]]]:
 def _inherited_events(base: MergedSource, own: MergedSource) -> Iterator[tuple[str, dict[str, Any]]]:
     """Return the inherited events that the extending file does not override."""
     return ((name, body) for name, body in mapping_entries(base.data.get("events")) if own.value(("events", name)) is None)
-
-
-def mapping_entries(section: Any) -> list[tuple[str, dict[str, Any]]]:
-    """Return the entries of a section that are mappings."""
-    return [(name, body) for name, body in section.items() if isinstance(body, dict)] if isinstance(section, dict) else []
 
 
 def names_in(node: Any) -> set[str]:

@@ -4,9 +4,9 @@ from contextlib import suppress
 from itertools import pairwise
 from typing import Any
 
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.models.crises import LONGEST_LINK
 from sim.scenario.models.fronts import CAPITAL_ID, km_between
+from sim.scenario.reader.document import as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 
 Positions = dict[str, dict[str, Any]]

@@ -4,12 +4,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from sim.scenario.errors import quote
-from sim.scenario.merging.assembly import TemplateLayer, as_mapping, assemble
+from sim.scenario.merging.assembly import TemplateLayer, assemble
 from sim.scenario.merging.groups import TURNED
 from sim.scenario.merging.inherited_states import WHOLE_STATE
 from sim.scenario.merging.neighbours import add_neighbours, waiting_states
 from sim.scenario.merging.state_mentions import KEYED_BY_STATE, Mention, mentions_in, state_arguments
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.utils.countries.state_lookup import RUSSIA, UNION, is_union_name, real_state, states_called

@@ -8,9 +8,9 @@ import re
 from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
-from sim.scenario.merging.assembly import OWN, TemplateLayer, as_mapping, assemble
+from sim.scenario.merging.assembly import OWN, TemplateLayer, assemble
 from sim.scenario.merging.groups import GroupExpander
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 
 TRIGGERS = ("at", "after", "on", "when", "hazard")

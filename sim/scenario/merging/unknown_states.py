@@ -4,11 +4,10 @@ import re
 from dataclasses import replace
 
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.neighbours import waiting_states
 from sim.scenario.merging.state_mentions import STATE_KEYS
 from sim.scenario.merging.state_names import names_of
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping
 from sim.scenario.reader.merged_source import MergedSource
 from sim.scenario.validation.pydantic_errors import dotted
 from sim.utils.countries.known_states import known_states

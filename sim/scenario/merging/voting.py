@@ -9,10 +9,8 @@ from typing import Any
 
 from sim.rules.vocab import kinds
 from sim.scenario.errors import Diagnostic, did_you_mean, quote
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
-from sim.scenario.merging.removals import mapping_entries
-from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.document import Document, KeyPath, as_mapping, mapping_entries
 from sim.scenario.reader.merged_source import MergedSource
 
 CRISIS_MATTERS = ("use_of_force", "aid", "statement")

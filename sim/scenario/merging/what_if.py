@@ -10,9 +10,8 @@ from sim.scenario.errors import Diagnostic, SourceLocation
 from sim.scenario.merging.authorship import OPTION, file_of, files_in
 from sim.scenario.merging.inherited_game import GAME, SHOWN_OF_EVENT
 from sim.scenario.merging.levers import LEVER_EVENTS, apply_levers
-from sim.scenario.merging.removals import mapping_entries
 from sim.scenario.reader.discovery import MAIN_FILE, shipped_id
-from sim.scenario.reader.document import IDENTIFIER, Document, KeyPath
+from sim.scenario.reader.document import IDENTIFIER, Document, KeyPath, mapping_entries
 from sim.scenario.reader.ignore_comments import without_ignored
 from sim.scenario.reader.merged_source import MergedSource
 

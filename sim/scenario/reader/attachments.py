@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from sim.scenario.errors import Diagnostic, ScenarioError, SourceLocation, did_you_mean, quote
 from sim.scenario.reader import pictures
-from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.document import Document, KeyPath, mapping_entries
 from sim.scenario.reader.geojson import PropertyFilter, in_parts, read_borders
 from sim.scenario.reader.svg import rasterised
 from sim.scenario.reader.text_files import MAX_BYTES
@@ -102,7 +102,7 @@ def _named_borders(data: dict[str, Any]) -> Iterator[tuple[KeyPath, dict[Any, An
 
 def _named_pictures(data: dict[str, Any]) -> Iterator[tuple[KeyPath, dict[Any, Any]]]:
     """Yield the path of each picture's file name, with the mapping that holds it."""
-    for name, bookmark in _mappings(data.get("bookmarks")):
+    for name, bookmark in mapping_entries(data.get("bookmarks")):
         for key in ("picture", "scene"):  # the latter in formats 2 and 3
             if _is_file_name(bookmark.get(key)):
                 yield ("bookmarks", name, key), bookmark
@@ -118,10 +118,6 @@ def _flags(node: Any, path: KeyPath) -> Iterator[tuple[KeyPath, dict[Any, Any]]]
                 yield (*path, key, "picture"), child
             else:
                 yield from _flags(child, (*path, key))
-
-
-def _mappings(section: Any) -> list[tuple[str, dict[str, Any]]]:
-    return [(name, entry) for name, entry in section.items() if isinstance(entry, dict)] if isinstance(section, dict) else []
 
 
 def _is_file_name(value: object) -> bool:

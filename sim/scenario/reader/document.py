@@ -198,3 +198,13 @@ def _with_text_keys(node: Any) -> Any:
     if len(texts) < len(node):
         raise KeyError(node)
     return texts
+
+
+def as_mapping(node: Any) -> dict[str, Any]:
+    """Return the node if it is a mapping, otherwise an empty one. Schema validation reports the wrong type."""
+    return node if isinstance(node, dict) else {}
+
+
+def mapping_entries(section: Any) -> list[tuple[str, dict[str, Any]]]:
+    """Return the entries of a section that are mappings."""
+    return [(name, body) for name, body in section.items() if isinstance(body, dict)] if isinstance(section, dict) else []

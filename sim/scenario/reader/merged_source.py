@@ -13,7 +13,7 @@ from typing import Any, Literal
 from sim.scenario.errors import Diagnostic, ScenarioError, did_you_mean, quote
 from sim.scenario.reader.attachments import Problem, embed_borders, embed_pictures
 from sim.scenario.reader.cache import read
-from sim.scenario.reader.document import Document, KeyPath
+from sim.scenario.reader.document import Document, KeyPath, as_mapping
 from sim.scenario.reader.geojson import PropertyFilter
 from sim.scenario.reader.renamed_keys import follow_path, list_former_keys
 from sim.scenario.reader.strict_yaml import read_text
@@ -108,6 +108,10 @@ class MergedSource:
             except (KeyError, IndexError, TypeError):
                 return None
         return node
+
+    def mapping(self, *path: str) -> dict[str, Any]:
+        """Return the mapping at a path, or an empty one if it is missing or of another type."""
+        return as_mapping(self.value(path))
 
     def drop(self, path: KeyPath) -> None:
         """Remove the value at a path, if there is one."""

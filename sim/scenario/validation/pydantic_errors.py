@@ -272,7 +272,7 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
     if complaint.sort == "string_pattern_mismatch":
         called = id_called(written, str(value), ("states", "organisations", "units", "bases"))
         if path[-1] in NAMES_AN_EVENT:
-            called = suggest_event(value, _events(written)) or called
+            called = suggest_event(value, written.mapping("events")) or called
         if path[0] == "states" and path[-2:-1] == ("via",):
             state = MergedSource(written.value(path[:2]))
             called = id_called(state, str(value), ("towns", "front_towns")) or called
@@ -304,11 +304,6 @@ def _bad_value(written: MergedSource, complaint: ValidationIssue) -> Diagnostic:
     return written.fault(key, path, f"{dotted(path)} must be {needed}, not {describe_value(value)}", hint)
 
 
-def _events(written: MergedSource) -> dict[str, Any]:
-    events = written.data.get("events")
-    return events if isinstance(events, dict) else {}
-
-
 def _inherited_event(written: MergedSource, path: KeyPath) -> str | None:
     """Suggest the inherited event that an entry was meant to change, if it is too incomplete to be a new one."""
     event = written.value(path)
@@ -316,7 +311,7 @@ def _inherited_event(written: MergedSource, path: KeyPath) -> str | None:
         return None
     if event.keys() & {"at", "after", "on", "when", "hazard"} and event.keys() & {"do", "crisis"}:
         return None
-    meant = suggest_event(path[1], {name: one for name, one in _events(written).items() if name != path[1]})
+    meant = suggest_event(path[1], {name: one for name, one in written.mapping("events").items() if name != path[1]})
     return meant and f"to change an inherited event, use its id: {meant}"
 
 

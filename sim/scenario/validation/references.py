@@ -102,7 +102,7 @@ def reference_errors(written: MergedSource) -> list[Diagnostic]:
     for pattern, sections in REFERENCES:
         if not all(_is_sound(written, section) for section in sections):
             continue
-        known = {name for section in sections for name in _section(written, section)}
+        known = {name for section in sections for name in written.mapping(section)}
         for path, name in _named(ways, pattern):
             if isinstance(name, str) and name not in known and IDENTIFIER.fullmatch(name) and (path[-1], name) != AT_HOME:
                 faults.append(_unknown(written, path, name, sections, pattern[-1] == KEY))
@@ -114,10 +114,10 @@ def reference_errors(written: MergedSource) -> list[Diagnostic]:
 
 def pair_errors(written: MergedSource) -> list[Diagnostic]:
     """Return errors for pairs that are not two different known states, or that occur twice."""
-    states = _section(written, "states")
+    states = written.mapping("states")
     faults: list[Diagnostic] = []
     seen: dict[frozenset[str], str] = {}
-    for key in _section(written, "pairs"):
+    for key in written.mapping("pairs"):
         path = ("pairs", key)
         two = split_pair(key, states)
         if two is None:
@@ -152,7 +152,7 @@ def parameter_errors(written: MergedSource) -> list[Diagnostic]:
     """Return errors for unknown parameters and for values outside a parameter's declared range."""
     known = {parameter.name: parameter for parameter in PARAMETERS}
     faults = []
-    for name, value in _section(written, "parameters").items():
+    for name, value in written.mapping("parameters").items():
         path: KeyPath = ("parameters", name)
         if name not in known:
             message = f"there is no parameter {quote(name)}"
@@ -189,12 +189,6 @@ def _is_sound(written: MergedSource, section: str) -> bool:
     return (isinstance(found, dict) and bool(found)) or (section in OPTIONAL and section not in written.data)
 
 
-def _section(written: MergedSource, name: str) -> dict[str, Any]:
-    """Return a section of the data, or an empty dict if it is missing or not a mapping."""
-    section = written.data.get(name)
-    return section if isinstance(section, dict) else {}
-
-
 def _named(ways: Ways, pattern: tuple[str, ...]) -> list[tuple[KeyPath, Any]]:
     """Return every value (or key) that matches a pattern, with its path."""
     if pattern not in ways:
@@ -215,12 +209,12 @@ def _entries(node: Any) -> Iterable[tuple[Any, Any]]:
 
 def _unknown(written: MergedSource, path: KeyPath, name: str, sections: tuple[str, ...], at_key: bool) -> Diagnostic:
     """Return the error for a reference to an unknown id."""
-    candidates = [candidate for section in sections for candidate in _section(written, section)]
+    candidates = [candidate for section in sections for candidate in written.mapping(section)]
     words = " or ".join(SINGULAR[section] for section in sections)
     message = f"{dotted(path[:-1] if at_key else path)}: there is no {words} {quote(name)}"
     key = f"unknown-{SINGULAR[sections[0]]}"
-    meant = suggest_event(name, _section(written, "events")) if sections == ("events",) else did_you_mean(name, candidates)
+    meant = suggest_event(name, written.mapping("events")) if sections == ("events",) else did_you_mean(name, candidates)
     hint = id_called(written, name, sections) or meant or declare_or_use(sections, candidates)
-    if "states" in sections and name in _section(written, "groups"):
+    if "states" in sections and name in written.mapping("groups"):
         hint = f"{name} is a group: name one of its states here"
     return written.fault(key, path, message, hint, at_key=at_key)

@@ -11,13 +11,13 @@ from typing import NamedTuple
 from sim.rules.vocab.history import DEMOCRATIC
 from sim.scenario.lint.context import LintContext
 from sim.scenario.lint.finding import CERTAIN
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.effects.world import Cancel
 from sim.scenario.models.schema import EventEntry, Scenario
 from sim.scenario.models.series import knots, value_on
 from sim.scenario.passages import Passage, card_passages, event_passages
+from sim.scenario.reader.document import as_mapping
 from sim.scenario.validation.risks import has_usable_reference, is_kept_current
 from sim.utils.language.grammar import Person
 from sim.utils.language.translation import get_language

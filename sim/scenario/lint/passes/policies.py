@@ -5,11 +5,10 @@ from datetime import date, timedelta
 from typing import Any
 
 from sim.scenario.lint.context import LintContext
-from sim.scenario.merging.assembly import as_mapping
 from sim.scenario.models.effects import bodies
 from sim.scenario.models.effects.diplomacy import Leader, LeaderExit
 from sim.scenario.models.schema import Scenario
-from sim.scenario.reader.document import KeyPath
+from sim.scenario.reader.document import KeyPath, as_mapping
 from sim.scenario.unmodelled import CHARACTER_WORDS
 
 POLICIES = ("orientation", "regime", "neutral", "troops_at_home")
