@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from sim.cli.layout.answers import AS_ASCII, HEIGHT, WIDTH, Line, answer_lines
-from sim.cli.layout.wrapping import columns, wrap
+from sim.cli.layout.wrapping import wrap
 from sim.cli.output import TableOutput, page_width, print_notice, show_line
 from sim.experiments.batch.answers.parts import Answer
 from sim.experiments.batch.commands import compare_command
@@ -15,6 +15,7 @@ from sim.experiments.batch.layout import STORIES_DATA
 from sim.experiments.batch.metadata_reader import read_json, read_run_metadata
 from sim.experiments.comparison.batch_answer import answer_of
 from sim.experiments.drivers.result_page import write_result_page
+from sim.utils.escaping import columns
 
 if TYPE_CHECKING:
     from sim.experiments.grid.parts import Grid

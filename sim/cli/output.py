@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any, TextIO
 
 import typer
 
-from sim.cli.layout.wrapping import columns, refill, wrap, wrap_message
+from sim.cli.layout.wrapping import refill, wrap, wrap_message
 from sim.utils.command_lines import quote_word
-from sim.utils.escaping import as_json, for_terminal, single_line
+from sim.utils.escaping import as_json, columns, for_terminal, single_line, terminal_line
 
 if TYPE_CHECKING:
     from sim.experiments.formatting.tables import Block
@@ -73,7 +73,7 @@ def show_prose(text: str) -> None:
 
 def show_command(label: str, words: Sequence[str]) -> None:
     """Print a command to copy. On a terminal, a long one gets lines of its own, continued as a POSIX shell continues them."""
-    quoted, width = [_escaped_line(quote_word(word)) for word in words], page_width()
+    quoted, width = [terminal_line(quote_word(word)) for word in words], page_width()
     text = " ".join([f"{label}:", *quoted])
     if is_terminal(sys.stdout) and columns(text) > width:
         lines = [" "]
@@ -116,7 +116,7 @@ class TableOutput:
 
     def line(self, text: str = "", style: str = "", hanging: int = 0) -> None:
         """Print a paragraph, whose later lines get its indent and `hanging` more spaces. A heading has the style "bold"."""
-        text = _escaped_line(text)
+        text = terminal_line(text)
         for line in wrap(text, self.width, len(text) - len(text.lstrip(" ")) + hanging):
             typer.echo(typer.style(line, bold=True) if style == "bold" and _takes_styles() else line)
 
@@ -129,7 +129,7 @@ class TableOutput:
 
         if title:
             self.line(title, "bold")
-        first, *rest = (tuple(map(_escaped_line, row)) for row in (head, *rows))
+        first, *rest = (tuple(map(terminal_line, row)) for row in (head, *rows))
         texts = tuple(index for index in range(len(head)) if index not in right)
         typer.echo("\n".join(table_lines(Block(title, note, first, rest, texts), self.width)))
         if note:
@@ -140,10 +140,6 @@ class TableOutput:
         for block in blocks:
             self.line()
             self.table(block.head, block.rows, [*filter(block.is_number, range(len(block.head)))], block.title, block.note)
-
-
-def _escaped_line(text: str) -> str:
-    return for_terminal(single_line(text))
 
 
 def _takes_styles() -> bool:

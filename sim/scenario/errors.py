@@ -13,7 +13,6 @@ file in one pass.
 
 import difflib
 import json
-import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -21,7 +20,7 @@ from typing import Literal, NamedTuple
 
 from sim.scenario.archive_paths import replace_cache_paths
 from sim.scenario.synonyms import meant_word
-from sim.utils.escaping import for_terminal
+from sim.utils.escaping import columns, for_terminal
 
 SHOWN_WIDTH = 100
 """Maximum width of a displayed source line. A longer line is cut around the caret."""
@@ -245,21 +244,9 @@ def _excerpt(source_line: str, column: int) -> list[str]:
     lead = "…" if start > 0 else ""
     tail = "…" if end < len(source_line) else ""
     before_caret = lead + _shown(source_line[start : column - 1])
-    return [f"  {lead}{_shown(source_line[start:end])}{tail}".rstrip(), "  " + " " * _width(before_caret) + "^"]
+    return [f"  {lead}{_shown(source_line[start:end])}{tail}".rstrip(), "  " + " " * columns(before_caret) + "^"]
 
 
 def _shown(text: str) -> str:
     """Make text safe for one terminal line: tabs and line breaks become spaces, and control characters are escaped."""
     return for_terminal("".join(" " if letter in "\t\n\r" else letter for letter in text))
-
-
-def _width(text: str) -> int:
-    """Return the display width of a text. Wide East Asian characters take two columns and combining marks none."""
-    return sum(_letter_width(letter) for letter in text)
-
-
-def _letter_width(letter: str) -> int:
-    """Return the display width of one character."""
-    if unicodedata.combining(letter):
-        return 0
-    return 2 if unicodedata.east_asian_width(letter) in "WF" else 1

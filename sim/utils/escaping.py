@@ -1,4 +1,4 @@
-"""Escape untrusted text for terminals, JSON and Markdown.
+"""Escape untrusted text for terminals, JSON and Markdown, and measure its width.
 
 Untrusted text is anything that someone else may have written: scenarios, saves, result folders and file names. It stays unchanged
 inside the program and is escaped once, on output.
@@ -37,9 +37,21 @@ def single_line(text: str) -> str:
     return _BREAK.sub(" ", text)
 
 
+def terminal_line(text: str) -> str:
+    """Return a text as one escaped line for a terminal."""
+    return for_terminal(single_line(text))
+
+
+def columns(text: str) -> int:
+    """Return the display width of a text: two columns for a wide East Asian character and none for a combining mark."""
+    if text.isascii():
+        return len(text)
+    return sum(1 + (unicodedata.east_asian_width(letter) in "WF") for letter in text if not unicodedata.combining(letter))
+
+
 def for_markdown(text: str) -> str:
     """Escape text for a Markdown paragraph, heading or table cell, so that it cannot form tags, links or emphasis."""
-    return _SPECIAL.sub(r"\\\g<0>", for_terminal(single_line(text))).replace("<", "&lt;")
+    return _SPECIAL.sub(r"\\\g<0>", terminal_line(text)).replace("<", "&lt;")
 
 
 def as_json(data: Any, indent: int | None = None) -> str:

@@ -8,9 +8,10 @@ import pytest
 
 from sim.cli import main
 from sim.cli.layout.tables import table_lines
-from sim.cli.layout.wrapping import columns, refill, wrap, wrap_message
+from sim.cli.layout.wrapping import refill, wrap, wrap_message
 from sim.cli.output import show_command
 from sim.experiments.formatting.tables import Block
+from sim.utils.escaping import columns
 
 YEARS = tuple(str(year) for year in range(1992, 2028, 4))
 NUMBER = "100 % [99.6, 100]"

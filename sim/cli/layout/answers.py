@@ -5,11 +5,11 @@ from typing import NamedTuple
 
 from rich.cells import set_cell_size
 
-from sim.cli.layout.wrapping import columns, wrap
+from sim.cli.layout.wrapping import wrap
 from sim.experiments.batch.answers.parts import Answer, Change, Crisis, Member, Moment, OwnQuestion, Reaction, Share
 from sim.experiments.batch.answers.words import counted, roughly, short_title
 from sim.experiments.formatting.numbers import percentage
-from sim.utils.escaping import for_terminal, single_line
+from sim.utils.escaping import columns, terminal_line
 
 WIDTH, HEIGHT = 80, 24
 BAR, LONGEST_NAME = 10, 22
@@ -83,10 +83,6 @@ def _events(answer: Answer) -> list[Moment]:
     return [one for one in answer.history if one.kind != "change" and (one.kind != "stays" or not answer.questions)]
 
 
-def _safe(text: str) -> str:
-    return for_terminal(single_line(text))
-
-
 def _bar(share: float) -> str:
     cells = round(BAR * share)
     return "█" * cells + "░" * (BAR - cells)
@@ -144,14 +140,14 @@ class _Layout:
 
     def _text(self, text: str, most: int = HEIGHT, indent: str = "", hanging: int = 0) -> list[Line]:
         """Wrap a paragraph, and cut it to what `most` lines of a full screen hold."""
-        lines = wrap(indent + _safe(text), self.width, len(indent) + hanging) if text else []
+        lines = wrap(indent + terminal_line(text), self.width, len(indent) + hanging) if text else []
         most = -(-most * WIDTH // self.width)
         if lines[most:]:
             lines[most - 1 :] = [short_title(f"{lines[most - 1]} {lines[most].strip()}", self.width)]
         return [*map(Line, lines)]
 
     def _crisis(self, crisis: Crisis) -> Iterator[Line]:
-        title = _safe(f"{crisis.year:<6}{crisis.title}".lstrip() + f" ({crisis.happens})" * bool(crisis.happens))
+        title = terminal_line(f"{crisis.year:<6}{crisis.title}".lstrip() + f" ({crisis.happens})" * bool(crisis.happens))
         room = self.width - len(crisis.recorded) - 2
         is_beside = bool(crisis.recorded) and columns(title) <= room
         yield from [Line(f"{set_cell_size(title, room)}  {crisis.recorded}")] if is_beside else self._text(title, 2, hanging=6)
@@ -197,7 +193,7 @@ class _Layout:
             yield Line(set_cell_size("Year  (~ marks a median)", room) + " before  after")
         for one in sorted(events, key=lambda one: one.day):
             title = f"{one.title}: {one.shift} in {one.after} of runs" if one.shift else one.title
-            lines = wrap(f"{'~' * (not one.is_dated) + one.day[:4]:<6}{one.kind:<9}{_safe(title)}", room, VERDICT)
+            lines = wrap(f"{'~' * (not one.is_dated) + one.day[:4]:<6}{one.kind:<9}{terminal_line(title)}", room, VERDICT)
             yield Line(f"{set_cell_size(lines[0], room)}{one.before:>7}{one.after * (not one.shift):>7}".rstrip())
             yield from (Line(short_title(" ".join([lines[1], *map(str.strip, lines[2:])]), self.width)) for _ in lines[1:2])
             yield from self._text(one.cause * (one in explained), 2, " " * VERDICT)
@@ -216,4 +212,4 @@ def _member_cells(member: Member) -> tuple[str, ...]:
     sends = f"{roughly(member.troops)} in {percentage(member.sends)} %" if member.sends else ""
     shares = {one.label: f"{percentage(one.value)} %" for one in member.ballots}
     yes, abstains, no = (shares.get(ballot, "0 %" if shares else "") for ballot in ("yes", "abstains", "no"))
-    return short_title(_safe(member.name), LONGEST_NAME), yes, abstains, no, sends, _safe(member.reason)
+    return short_title(terminal_line(member.name), LONGEST_NAME), yes, abstains, no, sends, terminal_line(member.reason)

@@ -6,12 +6,12 @@ from itertools import zip_longest
 from rich.cells import set_cell_size
 
 from sim.cli.layout.answers import HEIGHT, WIDTH, Line
-from sim.cli.layout.wrapping import columns, wrap
+from sim.cli.layout.wrapping import wrap
 from sim.experiments.batch.answers.words import counted, short_title
 from sim.experiments.grid.answer import notes_of, ranked, refusers
 from sim.experiments.grid.estimates import CHAIN, DAYS, HELP, LOST, MONEY
 from sim.experiments.grid.parts import SHARE, Cell, Grid
-from sim.utils.escaping import for_terminal, single_line
+from sim.utils.escaping import columns, terminal_line
 
 COLUMN, MOST_COLUMNS, MOST_FAILURES = 9, 6, 3
 NAME, REFUSERS = 31, 20
@@ -32,7 +32,7 @@ def grid_lines(grid: Grid, height: int = HEIGHT, width: int = WIDTH) -> list[Lin
     )
     command = one.command if (one := grid.assumption) and not one.resized else ""
     end = _text(" ".join(notes_of(grid, is_brief=True)) + " To halve and double it:" * bool(command), width) + [
-        Line(_safe(command))
+        Line(terminal_line(command))
     ] * bool(command)
     end += _text(f"A simulation, not a record. {_legend(grid)}".strip(), width)
     room = max(4, height - len(top) - sum(-(-columns(line.text) // WIDTH) for line in end))
@@ -63,13 +63,13 @@ def chain_lines(grid: Grid) -> list[Line]:
     room, heads = WIDTH - COLUMN * len(names), [_head(grid, name) for name in names]
     corner = "" if grid.measures[CHAIN[0]].title.startswith("Article") else "Collective defence:", ""
     lines = [
-        Line(set_cell_size(corner[part], room) + "".join(f"{_safe(head[part]):>{COLUMN}}"[-COLUMN:] for head in heads))
+        Line(set_cell_size(corner[part], room) + "".join(f"{terminal_line(head[part]):>{COLUMN}}"[-COLUMN:] for head in heads))
         for part in range(2)
     ]
     labels = [row.label if len(grid.rows) > 1 else "" for row in grid.rows]
     is_beside = max(map(columns, labels)) + 1 + max(columns(cell.design) for row in grid.rows for cell in row.cells) <= room
     for row, label in zip(grid.rows, labels, strict=True):
-        lines += [Line(_safe(label))] * (bool(label) and not is_beside and len(row.cells) > 1)
+        lines += [Line(terminal_line(label))] * (bool(label) and not is_beside and len(row.cells) > 1)
         for place, cell in enumerate(sorted(row.cells, key=lambda cell, row=row: cell is not row.cells[row.reference])):
             lead = (
                 set_cell_size(label * (place == 0), max(map(columns, labels)) + 1) if is_beside and label else " " * bool(label)
@@ -80,7 +80,7 @@ def chain_lines(grid: Grid) -> list[Line]:
                 grid.measures[one].level(figure.value if figure else None) + ("*" if figure and figure.direction else " ")
                 for one, figure in zip(names, figures, strict=True)
             )
-            label_cell = set_cell_size(_cut(_safe(name), room), room)
+            label_cell = set_cell_size(_cut(terminal_line(name), room), room)
             lines.append(Line((label_cell + "".join(f"{level:>{COLUMN}}" for level in levels)).rstrip()))
     return lines
 
@@ -99,13 +99,14 @@ def _design_lines(grid: Grid, has_beaten: bool) -> Iterator[Line]:
     """Yield each row's designs, those that lose least first."""
     yield Line(f"{'':<{NAME + 2}}{'help %':>7}{'days':>5}{'lost %':>7}{'m USD':>6}  would refuse")
     for row in grid.rows:
-        yield from [Line(_safe(row.label))] * (len(grid.rows) > 1)
+        yield from [Line(terminal_line(row.label))] * (len(grid.rows) > 1)
         for cell in (cell for cell in ranked(row) if has_beaten or _is_notable(grid, cell)):
             help, days, lost, money = (grid.measures[name].level(cell.figures[name].value) for name in (HELP, DAYS, LOST, MONEY))
             whom = refusers(cell, grid.worlds[row.world].states)
             whom = whom if columns(whom) <= REFUSERS else refusers(cell, {})
             mark, figures = "+" if cell.is_unbeaten else " ", f"{help:>7}{days:>5}{lost:>7}{money:>6}"
-            parts = zip_longest(wrap(_safe(cell.design), NAME), wrap(_safe(whom.replace(" %", "%")), REFUSERS), fillvalue="")
+            design, whom = terminal_line(cell.design), terminal_line(whom.replace(" %", "%"))
+            parts = zip_longest(wrap(design, NAME), wrap(whom, REFUSERS), fillvalue="")
             for name, refusing in parts:
                 yield Line(f"{mark} {set_cell_size(name, NAME)}{figures}  {refusing}".rstrip(), cell.is_unchanged)
                 mark, figures = " ", " " * len(figures)
@@ -119,9 +120,5 @@ def _cut(text: str, room: int) -> str:
     return text if columns(text) <= room else short_title(text.strip(), room)
 
 
-def _safe(text: str) -> str:
-    return for_terminal(single_line(text))
-
-
 def _text(text: str, width: int, hanging: int = 0) -> list[Line]:
-    return [*map(Line, wrap(_safe(text), min(width, WIDTH), hanging))] if text else []
+    return [*map(Line, wrap(terminal_line(text), min(width, WIDTH), hanging))] if text else []

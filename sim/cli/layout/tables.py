@@ -13,8 +13,8 @@ from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
-from sim.cli.layout.wrapping import columns
 from sim.experiments.formatting.tables import Block
+from sim.utils.escaping import columns
 
 GAP = 2
 RULED = Box("    \n    \n -- \n    \n    \n    \n    \n    \n", ascii=True)

@@ -2,7 +2,8 @@
 
 import re
 import textwrap
-import unicodedata
+
+from sim.utils.escaping import columns
 
 PHRASE = re.compile(r"`[^`]*`|article4 [a-z]\S*|\S+ %|\[[-+\d.,]+, [-+\d]\S*")
 """What is best read on one line: a code span, a command, a percentage or an interval."""
@@ -15,13 +16,6 @@ LABEL = re.compile(r" *(?:(?:\d{4}-\d\d-\d\d|#[\d-]+)  +|(?:[-*]|->|\d+\.) )")
 CARET = re.compile(r" +\^")
 CLAUSE = re.compile(r"\w+\.\d+\w? +")
 HANGING = 2
-
-
-def columns(text: str) -> int:
-    """Return the display width of a text: two columns for a wide East Asian character and none for a combining mark."""
-    if text.isascii():
-        return len(text)
-    return sum(1 + (unicodedata.east_asian_width(letter) in "WF") for letter in text if not unicodedata.combining(letter))
 
 
 def wrap(text: str, width: int, hanging: int = 0) -> list[str]:

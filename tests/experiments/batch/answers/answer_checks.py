@@ -10,12 +10,11 @@ import polars as pl
 import pytest
 
 from sim.cli import main
-from sim.cli.layout.wrapping import columns
 from sim.experiments.batch.answers.batch import batch_answer
 from sim.experiments.batch.answers.crisis import CrisisWords
 from sim.experiments.batch.council.crisis_tables import HELP
 from sim.experiments.batch.metadata_reader import read_summary
-from sim.utils.escaping import for_markdown
+from sim.utils.escaping import columns, for_markdown
 
 CLASS_OF = {measure: name for name, measures in HELP.items() for measure in measures}
 RANK = {measure: [*HELP].index(name) for measure, name in CLASS_OF.items()}
