@@ -41,7 +41,7 @@ class Difference(NamedTuple):
 NOTHING = Estimate(0, math.nan, math.nan, math.nan)
 
 
-def estimate_to_dict(estimate: Estimate) -> dict[str, Any]:
+def estimate_to_dict(estimate: Estimate | Difference) -> dict[str, Any]:
     """Convert an estimate to a dict, with None for NaN and infinity."""
     return {name: value if math.isfinite(value) else None for name, value in estimate._asdict().items()}
 

@@ -5,6 +5,7 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
+from functools import reduce
 from pathlib import Path
 from typing import Any, Protocol
 
@@ -193,7 +194,8 @@ class Batch:
 
     def _put_together(self, go_on: threading.Event) -> dict[str, Any]:
         """Write the tables, yearly values, summary and run metadata, in that order."""
-        found, sums = SummaryAccumulator(self._labels), self._sums()
+        found = SummaryAccumulator(self._labels)
+        sums = reduce(Tally.plus, (shard.sums() for shard in self._folder.all_shards()))
         self._folder.assemble(found.take, go_on)
         runs = self._folder.path / "runs.parquet"
         summary = found.summary(self._folder.asked, self._start.names.states, runs, sums, self._measures)
@@ -205,14 +207,6 @@ class Batch:
             raise Stopped
         self._folder.seal(found.counts(self._request.runs))
         return summary
-
-    def _sums(self) -> Tally:
-        """Return the yearly sums over all shards."""
-        total: Tally | None = None
-        for shard in self._folder.all_shards():
-            total = shard.sums() if total is None else total.plus(shard.sums())
-        assert total is not None  # a request has at least one run
-        return total
 
     def _write_timing(self) -> None:
         """Write `timing.json`. The batch is already complete."""

@@ -25,7 +25,7 @@ from sim.experiments.batch.result_folders.kinds import COMPARISON
 from sim.experiments.comparison.batch_places import place_of
 from sim.experiments.formatting.tables import as_markdown
 from sim.utils.atomic_files import write_atomically
-from sim.utils.intervals import Difference, paired_difference, paired_shares
+from sim.utils.intervals import Difference, estimate_to_dict, paired_difference, paired_shares
 
 MEMBER = "member_"
 """Prefix of the `runs.parquet` columns that say whether a state is a member at the end."""
@@ -234,7 +234,7 @@ def _paired(
     sampled = (
         {} if seeds is None or pair.is_empty() else {"ignorance": uncertainty_range(pair["seed"].to_numpy(), after - before)}
     )
-    result = sides | {name: _finite(value) for name, value in difference._asdict().items()} | sampled
+    result = sides | estimate_to_dict(difference) | sampled
     if given is None:
         return result
     alone = {side: columns[side].filter(sound).drop_nulls().cast(pl.Float64).to_numpy() for side in sides}
@@ -251,8 +251,3 @@ def read_column(file: Path, name: str) -> pl.Series:
 def _mean(values: np.ndarray) -> float | None:
     """Return the mean, or None for an empty array."""
     return math.fsum(values) / len(values) if len(values) else None
-
-
-def _finite(value: float) -> float | None:
-    """Return the value, or None if it is NaN or infinite."""
-    return value if math.isfinite(value) else None

@@ -159,25 +159,24 @@ def differences(first: Start, second: Start, seed: int) -> Iterator[Difference]:
 
 
 def first_divergences(
-    first: Start, second: Start, seeds: Iterable[int], go_on: Callable[[int], bool] = lambda _done: True
+    first: Start, second: Start, seeds: Iterable[int], progress: Callable[[int], None] = lambda _done: None
 ) -> list[Divergence]:
-    """Return the first divergence for each seed. `go_on` receives the number done and returns False to stop."""
+    """Return the first divergence for each seed. `progress` receives the number done."""
     found: list[Divergence] = []
     changed = _changed_by_side((first, second))
     for seed in seeds:
         found.append(Divergence(seed, tuple(next(_differing_days((first, second), changed, seed), ()))))
-        if not go_on(len(found)):
-            break
+        progress(len(found))
     return found
 
 
-def stories(first: Start, second: Start, found: Sequence[Divergence], most: int = STORIES) -> list[DivergenceExample]:
-    """Return the `most` commonest kinds of divergence, each illustrated by its first seed."""
+def stories(first: Start, second: Start, found: Sequence[Divergence]) -> list[DivergenceExample]:
+    """Return the `STORIES` commonest kinds of divergence, each illustrated by its first seed."""
     ways = Counter(parting.sign for parting in found if parting.first)
     by_sign = {parting.sign: parting.seed for parting in reversed(found)}
     return [
         DivergenceExample(by_sign[sign], count, tuple(islice(differences(first, second, by_sign[sign]), LINES)))
-        for sign, count in ways.most_common(most)
+        for sign, count in ways.most_common(STORIES)
     ]
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 import numpy as np
 import polars as pl
 
+from sim.experiments.batch.columns import EPOCH
 from sim.experiments.batch.parquet import read_table, scan_table
 from sim.experiments.comparison.batches import CRISIS_TABLE
 from sim.experiments.comparison.chain import Tally
@@ -14,8 +15,6 @@ from sim.rules.vocab import kinds
 from sim.rules.vocab.theatre import OUTCOMES
 
 FIELDS = StoredCrisis._fields
-UNIX_EPOCH = 719_163
-"""The ordinal of the day from which Polars counts dates."""
 
 
 def _valid_seeds(folders: Sequence[Path]) -> np.ndarray:
@@ -73,7 +72,7 @@ def _rows(folder: Path, wars: Mapping[str, int]) -> pl.LazyFrame:
         .join(crises.select("seed", "crisis", *cause), on=["seed", "crisis"])
     )
     defeats = crises.filter(pl.col("outcome").is_in([OUTCOMES[outcome] for outcome in GROUND_LOST]))
-    day = pl.col("date").cast(pl.Int64) + UNIX_EPOCH
+    day = pl.col("date").cast(pl.Int64) + EPOCH
     delay = day - pl.col("event").cast(pl.String).replace_strict(dict(wars), default=None, return_dtype=pl.Int64)
     parts = [
         crises.filter(is_first, delay != 0).select("seed", "date", *cause, is_later=delay > 0),

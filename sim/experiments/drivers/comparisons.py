@@ -37,7 +37,7 @@ from sim.experiments.drivers.options import ExecutionOptions, OptionError, RunOp
 from sim.experiments.drivers.periods import aligning_overrides, period_warning
 from sim.experiments.drivers.shared_questions import with_shared_questions
 from sim.experiments.drivers.sweeps import SweepRequest
-from sim.experiments.formatting.tables import Block, as_markdown
+from sim.experiments.formatting.tables import as_markdown
 from sim.scenario.start import Start
 from sim.utils.atomic_files import write_atomically
 
@@ -119,10 +119,6 @@ class ComparisonResult(NamedTuple):
     partings: dict[str, Any]
     """The summary of the divergences, as in `stories.json`."""
     effects: list[FactorialEffect]
-    blocks: list[Block]
-    """The tables of `stories.md`."""
-    sentences: list[str]
-    """How often and when each scenario diverges."""
     consequences: dict[str, Any]
     """The contents of `consequences.json`."""
 
@@ -275,9 +271,8 @@ def finish_comparison(
         raise OptionError(f"{name} is counted from crises.parquet, which {old} lacks: simulate that batch again", "--outcome")
     derived = batches.derived(question)
 
-    def go_on(done: int) -> bool:
+    def progress(done: int) -> None:
         display.count(done, len(seeds), "seeds compared day by day")
-        return True
 
     with replacing_results(out, (*COMPARISON.files, COMPARISON.marker)):
         comparison = compare_folders(out, folders, derived, question, batches.unlike)
@@ -290,19 +285,17 @@ def finish_comparison(
         explanation = explain_comparison(
             out, comparison, batches, seeds, lambda done, total: display.count(done, total, "seeds traced")
         )
-        blocks = [effects_block([*folders], worked)] if factorial else []
-        result = ComparisonResult(folders, comparison, {}, {}, worked, blocks, [], explanation)
+        blocks, sentences = [effects_block([*folders], worked)] if factorial else [], []
+        result = ComparisonResult(folders, comparison, {}, {}, worked, explanation)
         for name in explanation["others"] if starts and seeds else ():
-            divergences = result.divergences[name] = first_divergences(starts[first], starts[name], seeds, go_on)
+            divergences = result.divergences[name] = first_divergences(starts[first], starts[name], seeds, progress)
             dates, examples = when(divergences), stories(starts[first], starts[name], divergences)
             result.partings[name] = divergence_data(first, name, dates, examples)
-            result.sentences.append(divergence_sentence(first, name, dates))
-            result.blocks.extend(story_blocks(first, name, examples))
+            sentences.append(divergence_sentence(first, name, dates))
+            blocks.extend(story_blocks(first, name, examples))
         if result.partings or factorial:
             title = f"Divergence of {', '.join(others)} from {first}" if result.partings else f"Changes to {first}"
-            write_atomically(
-                out / STORIES_TABLES, "\n\n".join([as_markdown(result.blocks, title), *result.sentences, ""]).encode()
-            )
+            write_atomically(out / STORIES_TABLES, "\n\n".join([as_markdown(blocks, title), *sentences, ""]).encode())
             data = {
                 "first": first,
                 "others": result.partings,

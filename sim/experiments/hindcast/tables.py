@@ -7,7 +7,7 @@ from typing import Any
 
 import numpy as np
 
-from sim.experiments.formatting.numbers import fixed
+from sim.experiments.formatting.numbers import fixed, humanise
 from sim.experiments.formatting.tables import Block
 from sim.experiments.hindcast.agent_forecasts import AgentHindcast
 from sim.experiments.hindcast.alliances import RARE, AllianceHindcast
@@ -19,7 +19,7 @@ from sim.experiments.hindcast.scores import PairedScores, Panel, ReliabilityBin,
 from sim.rules.vocab.number_format import percent
 from sim.rules.vocab.theatre import OUTCOMES
 from sim.scenario.record.recorded_decisions import ANSWERS
-from sim.utils.intervals import Estimate
+from sim.utils.intervals import Estimate, estimate_to_dict
 
 SCORES_NOTE = (
     "Log: mean of -ln of the probability given to the actual outcome. Brier: squared error, 0 to 2. Lower is "
@@ -187,7 +187,7 @@ def fights_block(fights: Sequence[Fight]) -> Block:
     rows = [
         (
             one.id,
-            format_identifier(OUTCOMES[one.ended]),
+            humanise(OUTCOMES[one.ended]),
             *(percent(share) if share else "-" for share in (*one.shares[1:], one.shares[0])),
         )
         for one in fights
@@ -197,14 +197,7 @@ def fights_block(fights: Sequence[Fight]) -> Block:
         f"On average {percent(right)} of the runs ended as history did; the base rate is "
         f"right in {percent(guessed)}. The last column is the share still being fought after {LONGEST} years."
     )
-    return Block(
-        "Results by conflict", note, ("crisis", "ended", *map(format_identifier, OUTCOMES[1:]), "ongoing"), rows, texts=(0, 1)
-    )
-
-
-def format_identifier(name: str) -> str:
-    """Format an identifier for display."""
-    return name.replace("_", " ")
+    return Block("Results by conflict", note, ("crisis", "ended", *map(humanise, OUTCOMES[1:]), "ongoing"), rows, texts=(0, 1))
 
 
 def sizes_block(found: Hindcast) -> Block:
@@ -303,15 +296,7 @@ def alliances_as_values(found: AllianceHindcast) -> dict[str, Any]:
 
 def scores_as_values(scores: Scores | PairedScores) -> dict[str, Any]:
     """Return scores or their differences as JSON-compatible values, with None for missing numbers."""
-    return {
-        name: one if isinstance(one, str) else {part: finite(value) for part, value in one._asdict().items()}
-        for name, one in scores._asdict().items()
-    }
-
-
-def finite(value: float) -> float | None:
-    """Return the value, or None if it is NaN or infinite, which JSON cannot represent."""
-    return value if math.isfinite(value) else None
+    return {name: one if isinstance(one, str) else estimate_to_dict(one) for name, one in scores._asdict().items()}
 
 
 def forecasts_by_id(found: Hindcast) -> dict[str, Sequence[float]]:

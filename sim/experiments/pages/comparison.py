@@ -1,6 +1,6 @@
 """The sections of the HTML report that are about a comparison."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from html import escape
 from typing import Any
 
@@ -18,10 +18,9 @@ from sim.experiments.comparison.outcomes import COUNT, INDEX, SHARE, Outcome
 from sim.experiments.comparison.tracing import SAMPLE
 from sim.experiments.formatting.charts import IntervalRow, Panel, forest_panels
 from sim.experiments.formatting.tables import Block
-from sim.experiments.pages.document import folded
+from sim.experiments.pages.document import folded, table
 
 Data = Mapping[str, Any]
-RenderTable = Callable[[Block], str]
 MOST_CHANGES, MOST_LISTED_CHANGES, MOST_EFFECTS, MOST_LINES, MOST_CONSEQUENCES = 6, 200, 8, 30, 40
 HEADINGS = {SHARE: "Shares, in percentage points", INDEX: "Indices from 0 to 1", COUNT: "Counts per run", "": "Other numbers"}
 
@@ -32,14 +31,13 @@ def comparison_title(comparison: dict[str, Any], explanation: Data) -> str:
     return f"{len(rest) + 1} scenarios against “{first.baseline}”" if rest else f"“{first.title}” against “{first.baseline}”"
 
 
-def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: Data, render_table: RenderTable) -> list[str]:
+def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: Data) -> list[str]:
     """Render what follows a comparison's answers: the factorial effects, and then the folded details.
 
     Args:
         comparison: The contents of `comparison.json`.
         explanation: The contents of `consequences.json`.
         stories: The contents of `stories.json`, or {}.
-        render_table: Renders a table as HTML.
     """
     findings = all_findings(comparison, explanation)
     intro = (
@@ -48,21 +46,21 @@ def comparison_sections(comparison: dict[str, Any], explanation: Data, stories: 
         f"from the change. Paths are sought in up to {SAMPLE} of the pairs that differ, and their numbers are those of the seed "
         "named. Intervals cover chance, not errors in the model."
     )
-    summaries = "".join(_summary(one, render_table, len(findings) > 1) for one in findings)
+    summaries = "".join(_summary(one, len(findings) > 1) for one in findings)
     parts = [folded("The exact change, and the paths from it", _paragraph("under", intro) + summaries)]
     if stories.get("effects"):
         short, whole = (titled_effects(comparison, explanation, stories, most) for most in (MOST_EFFECTS, None))
-        effects = _with_rest(short, whole, "All effects", render_table)
+        effects = _with_rest(short, whole, "All effects")
         parts.insert(0, f"<section><h2>Effect of each change</h2>{effects}</section>")
     for one in findings:
         prefix = f"{one.title}: " if len(findings) > 1 else ""
-        unpaired = "".join(map(render_table, unpaired_blocks(one.compared)))
-        parts.append(_section(prefix, "outcomes before and after", _outcomes(one, render_table) + unpaired))
+        unpaired = "".join(map(table, unpaired_blocks(one.compared)))
+        parts.append(_section(prefix, "outcomes before and after", _outcomes(one) + unpaired))
         heading = "chain of consequences" if "paths" in one.explained else "events before and after"
-        parts.append(_section(prefix, heading, _chain(one, render_table)))
+        parts.append(_section(prefix, heading, _chain(one)))
         parting = stories.get("others", {}).get(one.name)
         if parting and parting["stories"]:
-            parts.append(_section(prefix, "first divergence", _divergences(one, parting, render_table)))
+            parts.append(_section(prefix, "first divergence", _divergences(one, parting)))
     return parts
 
 
@@ -78,7 +76,7 @@ def comparison_figures(comparison: dict[str, Any], explanation: Data) -> dict[st
     return figures
 
 
-def _summary(findings: Findings, render_table: RenderTable, is_one_of_many: bool) -> str:
+def _summary(findings: Findings, is_one_of_many: bool) -> str:
     level = "h3" if is_one_of_many else "h2"
     *answer, main = (f"<{level}>{heading}</{level}>{_statements(statements)}" for heading, statements in findings.results())
     parts = [f"<h2>{escape(findings.title)}</h2>" if is_one_of_many else "", *answer, f"<{level}>What was changed</{level}>"]
@@ -87,7 +85,7 @@ def _summary(findings: Findings, render_table: RenderTable, is_one_of_many: bool
     if len(changes) > MOST_CHANGES or any(change["detail"] for change in changes):
         rows = [(change["path"], change["detail"] or change["text"]) for change in changes[:MOST_LISTED_CHANGES]]
         note = f"{len(rows):,} of {len(changes):,}; each batch's scenario-used folder holds its whole scenario."
-        parts.append(_details("Exact definitions", render_table(Block("Changes", note, ("place", "definition"), rows, (0, 1)))))
+        parts.append(_details("Exact definitions", table(Block("Changes", note, ("place", "definition"), rows, (0, 1)))))
     parts += [main, _paragraph("note", findings.warning)]
     return f"<section>{''.join(parts)}</section>"
 
@@ -97,7 +95,7 @@ def _statements(statements: Iterable[Statement], css_class: str = "lead") -> str
     return f'<ul class="{css_class}">{"".join(items)}</ul>'
 
 
-def _outcomes(findings: Findings, render_table: RenderTable) -> str:
+def _outcomes(findings: Findings) -> str:
     clear = sum(outcome.is_clear for outcome in findings.outcomes)
     note = (
         f"Of {len(findings.outcomes)} outcomes, {clear} differ clearly over {findings.runs:,} pairs of runs: their 95 % interval "
@@ -105,8 +103,8 @@ def _outcomes(findings: Findings, render_table: RenderTable) -> str:
         "unit share a scale. Open dots are measures of the scenario, or outcomes asked for, without a clear difference. "
         "These are differences, not consequences: most sum or average many events, so no single path leads to them."
     )
-    table = render_table(findings.outcome_block(f"All outcomes of {findings.title}", findings.outcomes))
-    return _paragraph("note", note) + _figure(_outcome_plot(findings), findings.name) + _details("All outcomes as a table", table)
+    rows = table(findings.outcome_block(f"All outcomes of {findings.title}", findings.outcomes))
+    return _paragraph("note", note) + _figure(_outcome_plot(findings), findings.name) + _details("All outcomes as a table", rows)
 
 
 def _outcome_plot(findings: Findings) -> str:
@@ -130,16 +128,16 @@ def _row(title: str, outcome: Outcome, factor: float) -> IntervalRow:
     return IntervalRow(title, factor * outcome.value, factor * low, factor * high, outcome.difference(), levels, outcome.is_clear)
 
 
-def _chain(findings: Findings, render_table: RenderTable) -> str:
+def _chain(findings: Findings) -> str:
     parts = [_paragraph("note", findings.chain_sentence())]
     for heading, chain in findings.chain_groups():
         parts.append(f"<h3>{heading}</h3>{_figure(_chain_plot(findings, heading, chain), f'{heading}: {findings.name}')}")
-        parts.append(_details("All as a table", render_table(findings.chain_block(heading, chain))))
+        parts.append(_details("All as a table", table(findings.chain_block(heading, chain))))
         if paths := findings.path_statements(chain):
             parts.append(_details("The path to each", _statements(paths, "")))
     short, whole = findings.typical_block(MOST_LINES), findings.typical_block()
     if short is not None and whole is not None:
-        parts.append(_with_rest(short, whole, "The whole pair of runs", render_table))
+        parts.append(_with_rest(short, whole, "The whole pair of runs"))
     return "".join(parts)
 
 
@@ -155,7 +153,7 @@ def _chain_plot(findings: Findings, title: str, chain: Sequence[Entry]) -> str:
     return forest_panels(f"{title}: {findings.title}", panels)
 
 
-def _divergences(findings: Findings, parting: Data, render_table: RenderTable) -> str:
+def _divergences(findings: Findings, parting: Data) -> str:
     tables = []
     for story in parting["stories"]:
         rows = [
@@ -164,18 +162,18 @@ def _divergences(findings: Findings, parting: Data, render_table: RenderTable) -
         ]
         like = f", and {story['seeds'] - 1} like it" if story["seeds"] > 1 else ""
         tables.append(
-            render_table(Block(f"Seed {story['seed']}{like}", "", ("day", "only before", "only after"), rows, (0, 1, 2)))
+            table(Block(f"Seed {story['seed']}{like}", "", ("day", "only before", "only after"), rows, (0, 1, 2)))
         )
     when = f"The runs diverge in {parting['parted']} of {parting['seeds']} seeds, half of them by {parting['middle']}."
     when += " The changed events and their direct effects are not counted."
     return _paragraph("", f"{when} {first_difference(parting)}") + _details("Step by step", "".join(tables))
 
 
-def _with_rest(short: Block, whole: Block, summary: str, render_table: RenderTable) -> str:
+def _with_rest(short: Block, whole: Block, summary: str) -> str:
     """Render a shortened table, followed by the whole one, folded away, if that is longer."""
     if len(whole.rows) == len(short.rows):
-        return render_table(short)
-    return render_table(short) + _details(summary, render_table(whole._replace(title=f"{whole.title}, in full")))
+        return table(short)
+    return table(short) + _details(summary, table(whole._replace(title=f"{whole.title}, in full")))
 
 
 def _section(prefix: str, heading: str, markup: str) -> str:

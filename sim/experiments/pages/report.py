@@ -59,7 +59,7 @@ def page(folder: Path, language: str = "en") -> str:
     if grid := stored_grid(swept, folder / SWEPT):
         return grid_page(grid, [*forecasts, _reproduction(folder, {}, [""], asked)])
     if swept is not None:
-        return document(swept["title"], [*sweep_sections(folder, table), *forecasts, _reproduction(folder, {}, [""], asked)])
+        return document(swept["title"], [*sweep_sections(folder), *forecasts, _reproduction(folder, {}, [""], asked)])
     if comparison is not None:
         return _comparison_page(folder, comparison, forecasts, asked, language)
     summary, card = read_summary(folder), read_run_metadata(folder)
@@ -77,7 +77,7 @@ def _comparison_page(
     names, sweeps, summaries = worlds_in(comparison), _sweeps_below(folder), summaries_of(folder, comparison)
     cards = {name: found for name in names if (found := read_run_metadata(folder / name)) is not None}
     explanation, flags = read_explanation(folder, names), Flags(summaries.values())
-    details = [part for name in sweeps for part in sweep_sections(folder / name, table)]
+    details = [part for name in sweeps for part in sweep_sections(folder / name)]
     for name, summary in summaries.items():
         own = batch_answer(summary)
         content = [banner(own, "h2"), pictures(own, flags), *batch_details(summary)]
@@ -91,7 +91,7 @@ def _comparison_page(
     parts = [chain_section(grid, has_heading=False)] if grid else []
     parts += [banner(answer, "h2") * (len(answers) > 1) + pictures(answer, flags) for answer in answers]
     parts.append(next_steps([*_typical_runs(folder, explanation, cards)]))
-    parts += [*comparison_sections(comparison, explanation, read_json(folder / STORIES_DATA) or {}, table), *details]
+    parts += [*comparison_sections(comparison, explanation, read_json(folder / STORIES_DATA) or {}), *details]
     return document(
         comparison_title(comparison, explanation),
         parts,

@@ -1,7 +1,7 @@
 """The sections and charts of a sweep's HTML report."""
 
 import math
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from html import escape
 from pathlib import Path
@@ -12,6 +12,7 @@ from sim.experiments.batch.metadata_reader import read_json
 from sim.experiments.formatting.numbers import humanise
 from sim.experiments.formatting.sensitivity_plots import EffectRow, effect_plot, response_plot
 from sim.experiments.formatting.tables import Block
+from sim.experiments.pages.document import table
 from sim.experiments.sweep.designs import ONE_AT_A_TIME
 from sim.experiments.sweep.results import ALWAYS
 from sim.experiments.sweep.runner import CARD, OPTIONS, SWEPT
@@ -26,7 +27,7 @@ DESIGNS = {
 }  # fmt: skip
 
 
-def sweep_sections(folder: Path, render_table: Callable[[Block], str]) -> list[str]:
+def sweep_sections(folder: Path) -> list[str]:
     """Render the finished sweep in a folder: what was varied, whether a difference between scenarios holds, and the influences.
 
     Sweeps of format 1 stored only their tables.
@@ -35,12 +36,12 @@ def sweep_sections(folder: Path, render_table: Callable[[Block], str]) -> list[s
     blocks = [Block(*(block[name] for name in Block._fields)) for block in swept["blocks"]]
     tables = [block for block in blocks if not block.title.startswith("Does")]
     card, options = read_json(folder / CARD), read_json(folder / OPTIONS)
-    between = [_difference(block, options, render_table) for block in blocks if block not in tables]
+    between = [_difference(block, options) for block in blocks if block not in tables]
     if card is None or options is None or "moved" not in swept:
         caution = "This sweep did not correct for testing many parameters, so it may name some that have no effect."
-        return [*between, *(_section(block.title, _paragraph("note", caution) + render_table(block)) for block in tables)]
+        return [*between, *(_section(block.title, _paragraph("note", caution) + table(block)) for block in tables)]
     cautions = "".join(_paragraph("note", f"Caution: {text}") for text in swept["cautions"])
-    varied = f"<details><summary>The parameters and their ranges</summary>{render_table(_ranges(card))}</details>"
+    varied = f"<details><summary>The parameters and their ranges</summary>{table(_ranges(card))}</details>"
     sections = [
         _section("What the sweep varied", _paragraph("lead", _design_sentence(card, options)) + varied + cautions),
         *between,
@@ -56,8 +57,8 @@ def sweep_sections(folder: Path, render_table: Callable[[Block], str]) -> list[s
             _paragraph("lead", _main_finding(outcomes, options)),
             _paragraph("note", _legend(card)) if clear or unclear else "",
         ]
-        table = f"<details><summary>All outcomes as a table</summary>{render_table(block)}</details>"
-        sections.append(_section(block.title, "".join([*parts, clear, unclear, table])))
+        listed = f"<details><summary>All outcomes as a table</summary>{table(block)}</details>"
+        sections.append(_section(block.title, "".join([*parts, clear, unclear, listed])))
     return sections
 
 
@@ -75,12 +76,12 @@ def sweep_drawings(folder: Path) -> dict[str, str]:
     return {stem.replace("/", "-").replace("\\", "-"): chart for stem, chart in drawings.items()}
 
 
-def _difference(block: Block, options: Data | None, render_table: Callable[[Block], str]) -> str:
+def _difference(block: Block, options: Data | None) -> str:
     """Render the differences between scenarios, with the outcomes' titles."""
     titles = options or {"titles": {}}
     rows = [(world, _title({"outcome": outcome}, titles), *rest) for world, outcome, *rest in block.rows]
     shown = block._replace(title="Differences over all points", head=("scenario", *block.head[1:]), rows=rows)
-    return _section(block.title, render_table(shown))
+    return _section(block.title, table(shown))
 
 
 def _section(title: str, markup: str) -> str:
