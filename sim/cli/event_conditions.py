@@ -2,27 +2,23 @@
 
 import math
 from datetime import date
-from typing import TYPE_CHECKING
 
+from sim.authoring.checks.why_not import ClauseTrace, EventTrace, day_text, trace_event
 from sim.cli.common import DONE, FAULT
 from sim.cli.options import compile_first
 from sim.cli.output import print_notice, show_line, write_json
 from sim.rules.vocab.calendar import NEVER, YEARS_IN_WEEK
 from sim.rules.vocab.number_format import percent
-
-if TYPE_CHECKING:
-    from sim.authoring.checks.why_not import ClauseTrace, EventTrace
-    from sim.scenario.build import Start
+from sim.scenario.build import Start
+from sim.scenario.lint.reachability import rate_of
+from sim.scenario.models.event_search import suggest_event
 
 PERIODS = 8
 """Number of periods shown per clause; the rest are only counted."""
 
 
-def show_conditions(start: "Start", event: str, seed: int, as_json: bool, quiet: bool) -> int:
+def show_conditions(start: Start, event: str, seed: int, as_json: bool, quiet: bool) -> int:
     """Print when each clause of an event held in the run with `seed`. Return the exit code, which is 1 for an unknown event."""
-    from sim.authoring.checks.why_not import trace_event
-    from sim.scenario.models.event_search import suggest_event
-
     if event not in start.scenario.events:
         hint = suggest_event(event, start.scenario.events)
         print_notice(f"error: {start.scenario.id} has no event {event!r}" + (f"; {hint}" if hint else ""))
@@ -37,10 +33,8 @@ def show_conditions(start: "Start", event: str, seed: int, as_json: bool, quiet:
     return DONE
 
 
-def lines(story: "EventTrace", seed: int) -> list[str]:
+def lines(story: EventTrace, seed: int) -> list[str]:
     """Return the full explanation."""
-    from sim.authoring.checks.why_not import day_text
-
     if story.fired:
         days = ", ".join(map(day_text, story.fired[:PERIODS]))
         begin = f"{story.name} did happen in seed {seed}: on {days}"
@@ -55,16 +49,12 @@ def lines(story: "EventTrace", seed: int) -> list[str]:
     return found
 
 
-def trigger(story: "EventTrace") -> str:
+def trigger(story: EventTrace) -> str:
     """Describe what triggers the event."""
-    from sim.scenario.lint.reachability import rate_of
-
     entry = story.entry
     if entry.at is not None:
         return f"it is due on {entry.at}"
     if entry.after is not None:
-        from sim.authoring.checks.why_not import day_text
-
         days = ", ".join(map(day_text, story.predecessor[:PERIODS])) or "never"
         return f"it comes {entry.delay} days after {entry.after}, which happened: {days}"
     if entry.on is not None:
@@ -76,10 +66,8 @@ def trigger(story: "EventTrace") -> str:
     return f"it waits for its condition, checked on Mondays; {story.looks} were checked"
 
 
-def describe_trigger(story: "EventTrace") -> str:
+def describe_trigger(story: EventTrace) -> str:
     """Describe when a hook's trigger occurred, and how often it occurred for other states."""
-    from sim.authoring.checks.why_not import day_text
-
     if story.heard is None:
         raise ValueError(f"{story.name} has no trigger")
     meant = story.heard.meant
@@ -89,10 +77,8 @@ def describe_trigger(story: "EventTrace") -> str:
     return (f"this occurred on {days}" if meant else "this never occurred") + of_others
 
 
-def describe_clause_trace(clause: "ClauseTrace") -> list[str]:
+def describe_clause_trace(clause: ClauseTrace) -> list[str]:
     """Describe a clause, its periods and how close it came to holding."""
-    from sim.authoring.checks.why_not import day_text
-
     found = [f"  {clause.key}: {clause.text}"]
     for begin, end, holds in clause.periods[:PERIODS]:
         when = f"on {day_text(begin)}" if begin == end else f"{day_text(begin)} to {day_text(end)}"
@@ -116,10 +102,8 @@ def amount(text: str, value: float) -> str:
     return f"{value:.4g}"
 
 
-def conclusion(story: "EventTrace") -> list[str]:
+def conclusion(story: EventTrace) -> list[str]:
     """Return the conclusion."""
-    from sim.scenario.lint.reachability import rate_of
-
     entry = story.entry
     if story.fired:
         return []
@@ -158,10 +142,8 @@ def conclusion(story: "EventTrace") -> list[str]:
     return ["  its conditions held at the start of the day but not when the event was due: something on that day changed them"]
 
 
-def on_due_days(story: "EventTrace") -> list[str]:
+def on_due_days(story: EventTrace) -> list[str]:
     """For each day on which a hooked event was due, the clauses that were false."""
-    from sim.authoring.checks.why_not import day_text
-
     found = []
     for day in story.due[:PERIODS]:
         barred = [clause.text for clause in story.clauses if clause.held_on(day) is False]
@@ -172,10 +154,8 @@ def on_due_days(story: "EventTrace") -> list[str]:
     return found
 
 
-def as_values(story: "EventTrace", seed: int) -> dict[str, object]:
+def as_values(story: EventTrace, seed: int) -> dict[str, object]:
     """The answer as plain values."""
-    from sim.authoring.checks.why_not import day_text
-
     return {
         "event": story.name,
         "seed": seed,

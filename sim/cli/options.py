@@ -39,6 +39,10 @@ UncertainOption = Annotated[
     str | None,
     typer.Option("--uncertain", metavar="WHAT", help="Sample uncertain inputs: coding, parameters, or coding,parameters."),
 ]
+MOST_JOBS = 256
+JobsOption = Annotated[
+    int, typer.Option("--jobs", min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
+]
 JsonOption = Annotated[bool, typer.Option("--json", help="Print one JSON object per line.")]
 ListOutcomesOption = Annotated[
     bool, typer.Option("--list-outcomes", help="List the names that --outcome accepts for these scenarios, and run nothing.")

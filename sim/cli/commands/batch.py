@@ -11,15 +11,15 @@ from sim.cli.options import (
     AsRecordedOption,
     ClusterOption,
     Crises,
+    CrisesOption,
     FromOption,
+    JobsOption,
     SeriesOption,
     ShardOption,
     UncertainOption,
 )
 from sim.experiments.batch.limits import LARGEST_SEED, MOST_RUNS
 from sim.experiments.drivers.options import ExecutionOptions, OptionError, RunOptions, recorded_until, uncertainty, usable_cores
-
-MOST_JOBS = 256
 
 
 def command(
@@ -29,9 +29,7 @@ def command(
     ],
     runs: Annotated[int, typer.Option(min=1, max=MOST_RUNS, help="Number of runs per scenario.")] = 1000,
     seed: Annotated[int, typer.Option(min=0, max=LARGEST_SEED, help="Seed of the first run; run i uses seed + i.")] = 1,
-    jobs: Annotated[
-        int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
-    ] = 0,
+    jobs: JobsOption = 0,
     out: Annotated[
         Path | None,
         typer.Option(
@@ -42,9 +40,7 @@ def command(
         list[str] | None, typer.Option("--set", metavar="PATH=VALUE", help="Override a value in every scenario. Repeatable.")
     ] = None,
     series: SeriesOption = False,
-    crises: Annotated[
-        Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
-    ] = Crises.scripted,
+    crises: CrisesOption = Crises.scripted,
     uncertain: UncertainOption = None,
     since: FromOption = None,
     as_recorded: AsRecordedOption = False,

@@ -6,11 +6,11 @@ from typing import Annotated
 
 import typer
 
-from sim.cli.commands.batch import MOST_JOBS, usable_cores
 from sim.cli.common import DONE
-from sim.cli.options import QuietOption, ScenarioArgument, SetOption, compile_first
+from sim.cli.options import JobsOption, QuietOption, ScenarioArgument, SetOption, compile_first
 from sim.cli.output import TableOutput, print_notice, show_progress
 from sim.experiments.batch.limits import LARGEST_SEED
+from sim.experiments.drivers.options import usable_cores
 
 
 def command(
@@ -33,9 +33,7 @@ def command(
     ] = 256,
     runs: Annotated[int, typer.Option(min=1, max=10_000, help="Runs per question at each point.")] = 20,
     seed: Annotated[int, typer.Option(min=0, max=LARGEST_SEED // 2, help="Seed of the first run.")] = 1,
-    jobs: Annotated[
-        int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
-    ] = 0,
+    jobs: JobsOption = 0,
     fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     overrides: SetOption = None,
     quiet: QuietOption = False,

@@ -5,14 +5,15 @@ from typing import Annotated
 
 import typer
 
-from sim.cli.commands.batch import MOST_JOBS
 from sim.cli.commands.sweep import print_outcomes, sweep_and_print
 from sim.cli.common import DONE
 from sim.cli.options import (
     AsRecordedOption,
     ClusterOption,
     Crises,
+    CrisesOption,
     FromOption,
+    JobsOption,
     ListOutcomesOption,
     SeriesOption,
     ShardOption,
@@ -61,18 +62,14 @@ def command(
             "--factorial", help="Separate two effects, given four scenarios: neither change, the first, the second, both."
         ),
     ] = False,
-    crises: Annotated[
-        Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
-    ] = Crises.scripted,
+    crises: CrisesOption = Crises.scripted,
     out: Annotated[
         Path | None,
         typer.Option(
             help="Output folder, with one subfolder per scenario. Default: compared, where earlier results are moved aside."
         ),
     ] = None,
-    jobs: Annotated[
-        int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
-    ] = 0,
+    jobs: JobsOption = 0,
     fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print only errors (and JSON, if requested).")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print the findings as JSON instead of tables.")] = False,

@@ -7,7 +7,6 @@ from typing import TYPE_CHECKING, Annotated
 import typer
 
 from sim.cli.common import DONE, FAULT
-from sim.cli.event_conditions import show_conditions
 from sim.cli.options import (
     AgentsOption,
     Crises,
@@ -68,6 +67,8 @@ def command(
         raise typer.BadParameter("name an event after the scenario", param_hint="'--conditions'")
     start = with_own_agents(beginning(scenario, overrides, crises, uncertain), agents)
     if conditions and decision:
+        from sim.cli.event_conditions import show_conditions
+
         return show_conditions(start, decision, seed, as_json, quiet)
     if decision and decision not in start.scenario.events:
         try:
@@ -185,6 +186,7 @@ def show_rulings(chosen: "list[Ruling]", renamed: "Names", trace: "CrisisTrace |
 def explain_without_ruling(start: "Start", decision: str | None, seed: int, as_json: bool, invited: Sequence[str] = ()) -> int:
     """Show how governments responded to an event without a council ruling, or report that there is nothing to explain."""
     from sim.authoring.checks.event_responses import answers, last_occurrence
+    from sim.cli.event_conditions import show_conditions
     from sim.scenario.models.event_search import suggest_event
 
     if decision is None:

@@ -5,10 +5,9 @@ from typing import Annotated
 
 import typer
 
-from sim.cli.commands.batch import MOST_JOBS
 from sim.cli.commands.hindcast import MOST_RUNS
 from sim.cli.common import DONE, FAULT
-from sim.cli.options import QuietOption, ScenarioArgument, SetOption, UncertainOption, compile_first
+from sim.cli.options import JobsOption, QuietOption, ScenarioArgument, SetOption, UncertainOption, compile_first
 from sim.cli.output import TableOutput, print_notice, show_command, show_progress, write_json
 from sim.experiments.batch.limits import LARGEST_SEED
 from sim.experiments.drivers.options import as_date, uncertainty, usable_cores
@@ -21,9 +20,7 @@ def command(
     until: Annotated[str, typer.Option(metavar="DATE", help="The last day of the forecast, YYYY-MM-DD.")],
     runs: Annotated[int, typer.Option(min=1, max=MOST_RUNS, help="Number of runs.")] = 1000,
     seed: Annotated[int, typer.Option(min=0, max=LARGEST_SEED - MOST_RUNS, help="Seed of the first run.")] = 1,
-    jobs: Annotated[
-        int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
-    ] = 0,
+    jobs: JobsOption = 0,
     overrides: SetOption = None,
     uncertain: UncertainOption = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print every year and event as one JSON object.")] = False,

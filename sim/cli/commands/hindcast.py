@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 
-from sim.cli.commands.batch import MOST_JOBS, usable_cores
 from sim.cli.common import DONE
 from sim.cli.options import (
     AgentsOption,
     AsRecordedOption,
     ClusterOption,
     FromOption,
+    JobsOption,
     JsonOption,
     QuietOption,
     ScenarioArgument,
@@ -23,7 +23,7 @@ from sim.cli.options import (
 )
 from sim.cli.output import TableOutput, print_notice, show_progress, write_json
 from sim.experiments.batch.limits import LARGEST_SEED
-from sim.experiments.drivers.options import ExecutionOptions, OptionError
+from sim.experiments.drivers.options import ExecutionOptions, OptionError, usable_cores
 from sim.utils.command_lines import command_line, quote_word
 from sim.utils.input_files import require_not_input
 
@@ -39,9 +39,7 @@ def command(
         int, typer.Option(min=1, max=MOST_RUNS, help="Runs from each forecast origin, and from the first day.")
     ] = 1000,
     seed: Annotated[int, typer.Option(min=0, max=LARGEST_SEED - MOST_RUNS, help="Seed of the first run.")] = 1,
-    jobs: Annotated[
-        int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
-    ] = 0,
+    jobs: JobsOption = 0,
     record: Annotated[
         Path | None, typer.Option(help="The record to forecast, instead of the scenario's own `record/decisions.yaml`.")
     ] = None,

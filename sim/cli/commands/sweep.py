@@ -7,9 +7,17 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from sim.cli.commands.batch import MOST_JOBS
 from sim.cli.common import DONE
-from sim.cli.options import AgentsOption, ClusterOption, Crises, ListOutcomesOption, SetOption, ShardOption
+from sim.cli.options import (
+    AgentsOption,
+    ClusterOption,
+    Crises,
+    CrisesOption,
+    JobsOption,
+    ListOutcomesOption,
+    SetOption,
+    ShardOption,
+)
 from sim.cli.output import TableOutput, print_notice, write_json
 from sim.experiments.batch.limits import MOST_POINTS
 from sim.experiments.drivers.options import ExecutionOptions, usable_cores
@@ -63,15 +71,11 @@ def command(
     ] = None,
     list_outcomes: ListOutcomesOption = False,
     overrides: SetOption = None,
-    crises: Annotated[
-        Crises, typer.Option(help="Use documented crises, randomly generated ones (drawn), or both.")
-    ] = Crises.scripted,
+    crises: CrisesOption = Crises.scripted,
     out: Annotated[
         Path | None, typer.Option(help="Folder for the results. Default: sweep, where earlier results are moved aside.")
     ] = None,
-    jobs: Annotated[
-        int, typer.Option(min=0, max=MOST_JOBS, help="Number of threads; 0 for one per core. Does not affect results.")
-    ] = 0,
+    jobs: JobsOption = 0,
     fresh: Annotated[bool, typer.Option("--fresh", help="Move results of other settings to earlier-results.")] = False,
     quiet: Annotated[bool, typer.Option("--quiet", help="Print only errors (and JSON, if requested).")] = False,
     as_json: Annotated[bool, typer.Option("--json", help="Print the findings as JSON instead of tables.")] = False,
