@@ -7,12 +7,11 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn
 
 from sim.cli.common import Wishes, wishes
 from sim.cli.options import compile_first
-from sim.cli.output import WIDE, TableOutput, is_terminal, print_notice, show_progress, write_json
+from sim.cli.output import TableOutput, console, print_notice, show_progress, write_json
 from sim.experiments.batch.earlier_results import moved_notice
 from sim.experiments.batch.folder import Folder
 from sim.experiments.batch.render import blocks, comparison_blocks, headline, measures_of
@@ -75,7 +74,7 @@ class Screen(Display):
     @contextmanager
     def batch_listener(self) -> Iterator["Watching"]:
         """Show a batch's progress and turn Ctrl-C into a stop request."""
-        with wishes() as asked, Watching(asked, self._quiet) as watch:
+        with wishes() as asked, self.watching(asked) as watch:
             yield watch
 
     def found(self, folder: Folder, wanted: int) -> None:
@@ -88,6 +87,12 @@ class Screen(Display):
             print_notice(f"{folder.path}: {len(folder.damaged)} damaged chunk(s) of results will be simulated again")
         if folder.done():
             self.note(f"{folder.path}: resuming, {folder.done():,} of {wanted:,} runs are finished")
+
+    @contextmanager
+    def watching(self, asked: Wishes) -> Iterator["Watching"]:
+        """Show progress while a batch runs."""
+        with Watching(asked, self._quiet) as watch:
+            yield watch
 
     def results(
         self,
@@ -143,13 +148,12 @@ class Watching:
         self._began: tuple[float, int] | None = None
         self._last_line = 0.0
         self._drawn = not quiet and sys.stderr.isatty()
-        width = None if is_terminal(sys.stderr) else WIDE
         self._bar = Progress(
             TextColumn("{task.description}"),
             BarColumn(),
             MofNCompleteColumn(),
             TextColumn("{task.fields[pace]}"),
-            console=Console(width=width, stderr=True, highlight=False, markup=False, emoji=False),
+            console=console(errors=True),
             disable=not self._drawn,
             transient=True,
         )

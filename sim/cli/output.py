@@ -17,6 +17,8 @@ from sim.utils.command_lines import quote_word
 from sim.utils.escaping import as_json, columns, for_terminal, single_line, terminal_line
 
 if TYPE_CHECKING:
+    from rich.console import Console
+
     from sim.experiments.formatting.tables import Block
 
 WIDE = 160
@@ -105,6 +107,14 @@ def show_progress(done: int, of: int, what: str) -> None:
     """Show how many runs or parts are done, on a terminal only."""
     if is_terminal(sys.stderr):
         print(f"\r  {done} of {of} {what}", end="\n" if done == of else "", file=sys.stderr, flush=True)
+
+
+def console(errors: bool = False, width: int = WIDE) -> "Console":
+    """Return a console with markup and emoji codes disabled, `width` characters wide if there is no terminal."""
+    from rich.console import Console
+
+    has_width = is_terminal(sys.stderr if errors else sys.stdout)
+    return Console(width=None if has_width else width, stderr=errors, highlight=False, markup=False, emoji=False)
 
 
 class TableOutput:
