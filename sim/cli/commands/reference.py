@@ -8,7 +8,7 @@ import typer
 
 from sim.cli.common import DONE, FAULT
 from sim.cli.options import Crises, QuietOption, ScenarioArgument, beginning, compile_first
-from sim.cli.output import print_notice, write_text
+from sim.cli.output import print_notice, show_progress, write_text
 from sim.experiments.drivers.options import day_within
 from sim.utils.input_files import is_input, protecting_inputs, require_not_input
 from sim.utils.own_files import write_output
@@ -43,7 +43,7 @@ def command(
     compile_first(quiet)
     last = date.fromordinal(day_within(until, "--until", start)) if until else None
     try:
-        reference = measure_reference(start, runs, last)
+        reference = measure_reference(start, runs, last, lambda done: None if quiet else show_progress(done, runs, "runs"))
     except ValueError as error:
         print_notice(f"error: {error}")
         return FAULT

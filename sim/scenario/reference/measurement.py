@@ -7,6 +7,7 @@ is, and only a change beyond it alters history.
 
 import json
 import os
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from functools import partial
@@ -40,13 +41,16 @@ LEAST_WAR = 0.0005
 """The yearly chance of war below which a pair's deterrence is not stored, because no weight would make it matter."""
 
 
-def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None = None) -> ReferenceEntry:
+def measure_reference(
+    start: BuiltScenario, runs: int = RUNS, until: date | None = None, progress: Callable[[int], None] = lambda _done: None
+) -> ReferenceEntry:
     """Return the reference of a scenario.
 
     Args:
         start: The built scenario, with scripted crises. Any reference that it already has is ignored.
         runs: The number of runs, with seeds from 1.
         until: The last day of the record. Defaults to the scenario's last day.
+        progress: Receives the number of runs that are done.
 
     Raises:
         ValueError: If the scenario does not have `history: living`, `until` is outside its span, or a run fails.
@@ -58,8 +62,11 @@ def measure_reference(start: BuiltScenario, runs: int = RUNS, until: date | None
     if not span.first <= until <= span.last:
         raise ValueError(f"the record cannot end on {until}: choose a day from {span.first} to {span.last}")
     record = _without_reference(start, until)
+    replays: list[Replay] = []
     with ThreadPoolExecutor(os.process_cpu_count()) as threads:
-        replays = [*threads.map(partial(replay_record, record, until=until), range(1, runs + 1))]
+        for replay in threads.map(partial(replay_record, record, until=until), range(1, runs + 1)):
+            replays.append(replay)
+            progress(len(replays))
     others = {
         "turn_if_slower": replay_record(record, 1, until, SLOWER),
         "turn_if_faster": replay_record(record, 1, until, FASTER),
