@@ -44,9 +44,9 @@ def measured(tmp_path, monkeypatch):
     """Start with an empty cache beside small.yaml, and return the ids of the scenarios that get measured."""
     ids, measure = [], measurement.measure_reference
 
-    def counted(start, runs, until):
+    def counted(start, runs, until, *more):
         ids.append(start.scenario.id)
-        return measure(start, 3, until)
+        return measure(start, 3, until, *more)
 
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(measurement, "measure_reference", counted)
