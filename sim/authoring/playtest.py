@@ -168,13 +168,16 @@ class Playtest:
         for name in tuple(self.unfired):
             index = self.view.names.event(name)
             if fired[index] > replayed[index]:
-                self.unfired.remove(name)
-                self.view.findings[:] = [one for one in self.view.findings if one.fault.path[:2] != ("events", name)]
+                self._withdraw_findings(name)
         for watch in self._list_unseen(seat):
             if watch.name in cabinet.card_log.dealt:
                 del self.unseen[watch.name]
             else:
                 watch.observe(cabinet)
+
+    def _withdraw_findings(self, event: str) -> None:
+        self.unfired.remove(event)
+        self.view.findings[:] = [one for one in self.view.findings if one.fault.path[:2] != ("events", event)]
 
     def _is_worth_playing(self, seat: SeatSample, game: Game) -> bool:
         if any(game.today <= (watch.card.comes or watch.card.until or date.max) for watch in self._list_unseen(seat)):
@@ -184,6 +187,9 @@ class Playtest:
 
     def report(self, left: list[SeatSample]) -> None:
         """Add the findings, except on the seats that are `left`. Those that follow from another card are folded into its own."""
+        if any(map(self._awaits_event, left)):  # their cards might have fired these
+            for name in tuple(self.unfired):
+                self._withdraw_findings(name)
         for name, watch in self.unseen.items():
             if any(name in seat.cards for seat in left):
                 continue

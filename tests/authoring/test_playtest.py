@@ -63,3 +63,16 @@ def test_the_runs_limit_the_games_and_a_seat_that_was_not_played_has_no_finding(
         found = report(path, (), trial_of(runs, 1, quiet=True))
         assert [one.fault.path[3] for one in found.findings if one.fault.key in CODES] == states
         assert note in found.notes[-1]
+
+
+def test_an_event_is_not_reported_while_a_seat_whose_card_could_cause_it_is_unplayed(tmp_path):
+    path = Path(write_world(tmp_path, {"square": card(rate=1, once=False, cooldown=1)}, goals=("present(ALF)",)))
+    world = json.loads(path.read_text())
+    seats = world["bookmarks"]["start"]["seats"]
+    world["bookmarks"]["start"]["seats"] = {"GAM": seats["BET"], **seats}
+    world["cards"]["square"]["seats"] = ["BET"]
+    world["events"]["talks"] = {"when": "flag(talked)", "do": [{"message": {"text": "News."}}]}
+    path.write_text(json.dumps(world, indent=1))
+    found = report(path, (), trial_of(4, 1, quiet=True))
+    assert "1 of 2 seats were not played" in found.notes[-1]
+    assert not [one for one in found.findings if one.fault.path[:2] == ("events", "talks")]
