@@ -9,3 +9,8 @@ def scenario_keys(schema):
     current = [key for part in (schema, *schema["$defs"].values()) for key in part.get("properties", ())]
     former = [key for kind in KINDS.values() for key in (*kind.renamed, *kind.dropped)]
     return [*current, *former, *list_former_keys("if"), *PastEntry.model_fields]
+
+
+def dependence(game, state, on):
+    """Return how far one state depends on another today."""
+    return game.space.world.pairs["dependence"][game.names.state(state), game.names.state(on)].item()
