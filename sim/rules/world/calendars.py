@@ -26,7 +26,7 @@ def has_plates(setting: SettingRows) -> bool:
 
 @rule
 def compels_all(world: WorldRows, setting: SettingRows, organisation: int) -> bool:
-    """Return True in a campaign whose charter binds all to a force. No member can then refuse its part, whoever governs it."""
+    """Return True in a campaign whose charter binds all to a force. No member, human or computer, can then refuse."""
     is_binding = world.procedures[organisation, kinds.USE_OF_FORCE].limited_format == 0
     return has_plates(setting) and organisation == world.now[0].focus and is_binding
 
